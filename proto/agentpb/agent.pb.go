@@ -173,6 +173,61 @@ func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{27, 0}
 }
 
+type RecordSet_Policy int32
+
+const (
+	RecordSet_SIMPLE     RecordSet_Policy = 0
+	RecordSet_WEIGHTED   RecordSet_Policy = 1
+	RecordSet_PRIMARY    RecordSet_Policy = 2
+	RecordSet_SECONDARY  RecordSet_Policy = 3
+	RecordSet_MULTIVALUE RecordSet_Policy = 4
+)
+
+// Enum value maps for RecordSet_Policy.
+var (
+	RecordSet_Policy_name = map[int32]string{
+		0: "SIMPLE",
+		1: "WEIGHTED",
+		2: "PRIMARY",
+		3: "SECONDARY",
+		4: "MULTIVALUE",
+	}
+	RecordSet_Policy_value = map[string]int32{
+		"SIMPLE":     0,
+		"WEIGHTED":   1,
+		"PRIMARY":    2,
+		"SECONDARY":  3,
+		"MULTIVALUE": 4,
+	}
+)
+
+func (x RecordSet_Policy) Enum() *RecordSet_Policy {
+	p := new(RecordSet_Policy)
+	*p = x
+	return p
+}
+
+func (x RecordSet_Policy) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RecordSet_Policy) Descriptor() protoreflect.EnumDescriptor {
+	return file_agent_proto_enumTypes[3].Descriptor()
+}
+
+func (RecordSet_Policy) Type() protoreflect.EnumType {
+	return &file_agent_proto_enumTypes[3]
+}
+
+func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RecordSet_Policy.Descriptor instead.
+func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{53, 0}
+}
+
 type NATStatus_State int32
 
 const (
@@ -203,11 +258,11 @@ func (x NATStatus_State) String() string {
 }
 
 func (NATStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[3].Descriptor()
+	return file_agent_proto_enumTypes[4].Descriptor()
 }
 
 func (NATStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[3]
+	return &file_agent_proto_enumTypes[4]
 }
 
 func (x NATStatus_State) Number() protoreflect.EnumNumber {
@@ -216,7 +271,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73, 0}
+	return file_agent_proto_rawDescGZIP(), []int{75, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -251,11 +306,11 @@ func (x AttachmentStatus_State) String() string {
 }
 
 func (AttachmentStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[4].Descriptor()
+	return file_agent_proto_enumTypes[5].Descriptor()
 }
 
 func (AttachmentStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[4]
+	return &file_agent_proto_enumTypes[5]
 }
 
 func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
@@ -264,7 +319,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 0}
+	return file_agent_proto_rawDescGZIP(), []int{77, 0}
 }
 
 type VolumeStatus_State int32
@@ -300,11 +355,11 @@ func (x VolumeStatus_State) String() string {
 }
 
 func (VolumeStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[5].Descriptor()
+	return file_agent_proto_enumTypes[6].Descriptor()
 }
 
 func (VolumeStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[5]
+	return &file_agent_proto_enumTypes[6]
 }
 
 func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
@@ -313,7 +368,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 0}
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -353,11 +408,11 @@ func (x SnapshotStatus_State) String() string {
 }
 
 func (SnapshotStatus_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_agent_proto_enumTypes[6].Descriptor()
+	return file_agent_proto_enumTypes[7].Descriptor()
 }
 
 func (SnapshotStatus_State) Type() protoreflect.EnumType {
-	return &file_agent_proto_enumTypes[6]
+	return &file_agent_proto_enumTypes[7]
 }
 
 func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
@@ -366,7 +421,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78, 0}
+	return file_agent_proto_rawDescGZIP(), []int{80, 0}
 }
 
 type Measurements struct {
@@ -1608,6 +1663,7 @@ type Item struct {
 	//	*Item_Mirror
 	//	*Item_Lan
 	//	*Item_Neighbour
+	//	*Item_RecordSet
 	//	*Item_Snapshot
 	//	*Item_Line
 	//	*Item_Export
@@ -1781,6 +1837,15 @@ func (x *Item) GetNeighbour() *Neighbour {
 	return nil
 }
 
+func (x *Item) GetRecordSet() *RecordSet {
+	if x != nil {
+		if x, ok := x.Value.(*Item_RecordSet); ok {
+			return x.RecordSet
+		}
+	}
+	return nil
+}
+
 func (x *Item) GetSnapshot() *Snapshot {
 	if x != nil {
 		if x, ok := x.Value.(*Item_Snapshot); ok {
@@ -1880,6 +1945,10 @@ type Item_Neighbour struct {
 	Neighbour *Neighbour `protobuf:"bytes,110,opt,name=neighbour,proto3,oneof"`
 }
 
+type Item_RecordSet struct {
+	RecordSet *RecordSet `protobuf:"bytes,1040,opt,name=record_set,json=recordSet,proto3,oneof"`
+}
+
 type Item_Snapshot struct {
 	Snapshot *Snapshot `protobuf:"bytes,290,opt,name=snapshot,proto3,oneof"`
 }
@@ -1921,6 +1990,8 @@ func (*Item_Mirror) isItem_Value() {}
 func (*Item_Lan) isItem_Value() {}
 
 func (*Item_Neighbour) isItem_Value() {}
+
+func (*Item_RecordSet) isItem_Value() {}
 
 func (*Item_Snapshot) isItem_Value() {}
 
@@ -5024,8 +5095,11 @@ type VPC struct {
 	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"` // active ones
 	Dhcp            *DHCPOptions           `protobuf:"bytes,30,opt,name=dhcp,proto3" json:"dhcp,omitempty"`
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// zones are those that its resolver answers from. Only hosts with the feature "hosted-zones" get their RecordSets.
+	Zones         []*HostedZone `protobuf:"bytes,1040,rep,name=zones,proto3" json:"zones,omitempty"`
+	CloudDomains  []string      `protobuf:"bytes,1041,rep,name=cloud_domains,json=cloudDomains,proto3" json:"cloud_domains,omitempty"` // names in these domains resolve as those in amazonaws.com do
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *VPC) Reset() {
@@ -5140,6 +5214,20 @@ func (x *VPC) GetPublicDomain() string {
 		return x.PublicDomain
 	}
 	return ""
+}
+
+func (x *VPC) GetZones() []*HostedZone {
+	if x != nil {
+		return x.Zones
+	}
+	return nil
+}
+
+func (x *VPC) GetCloudDomains() []string {
+	if x != nil {
+		return x.CloudDomains
+	}
+	return nil
 }
 
 type ACL struct {
@@ -5346,6 +5434,193 @@ func (x *Peering) GetNames() bool {
 	return false
 }
 
+// HostedZone is a Route 53 zone. Its name, like all names in a RecordSet, is in lower case and ends with a dot.
+type HostedZone struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Private       bool                   `protobuf:"varint,3,opt,name=private,proto3" json:"private,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HostedZone) Reset() {
+	*x = HostedZone{}
+	mi := &file_agent_proto_msgTypes[52]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HostedZone) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HostedZone) ProtoMessage() {}
+
+func (x *HostedZone) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[52]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
+func (*HostedZone) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{52}
+}
+
+func (x *HostedZone) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *HostedZone) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *HostedZone) GetPrivate() bool {
+	if x != nil {
+		return x.Private
+	}
+	return false
+}
+
+// RecordSet is the records of one name and type, or one of several sets that a policy chooses from. Its key is
+// record/<zone>/<name>/<type>/<set identifier>.
+type RecordSet struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Zone          string                 `protobuf:"bytes,1,opt,name=zone,proto3" json:"zone,omitempty"` // its id
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Type          uint32                 `protobuf:"varint,3,opt,name=type,proto3" json:"type,omitempty"` // as in a DNS message
+	Ttl           uint32                 `protobuf:"varint,4,opt,name=ttl,proto3" json:"ttl,omitempty"`
+	Data          [][]byte               `protobuf:"bytes,5,rep,name=data,proto3" json:"data,omitempty"` // each record's RDATA, without compression; the servers fill in that of an alias to a load balancer
+	Policy        RecordSet_Policy       `protobuf:"varint,6,opt,name=policy,proto3,enum=mica.agent.v1.RecordSet_Policy" json:"policy,omitempty"`
+	SetIdentifier string                 `protobuf:"bytes,7,opt,name=set_identifier,json=setIdentifier,proto3" json:"set_identifier,omitempty"`
+	Weight        uint32                 `protobuf:"varint,8,opt,name=weight,proto3" json:"weight,omitempty"`
+	Unhealthy     bool                   `protobuf:"varint,9,opt,name=unhealthy,proto3" json:"unhealthy,omitempty"`
+	Alias         string                 `protobuf:"bytes,10,opt,name=alias,proto3" json:"alias,omitempty"`                                       // a name in the same zone whose records of this type are the answer
+	EvaluateAlias bool                   `protobuf:"varint,11,opt,name=evaluate_alias,json=evaluateAlias,proto3" json:"evaluate_alias,omitempty"` // the set is also unhealthy if all sets of the alias are
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RecordSet) Reset() {
+	*x = RecordSet{}
+	mi := &file_agent_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RecordSet) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RecordSet) ProtoMessage() {}
+
+func (x *RecordSet) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
+func (*RecordSet) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *RecordSet) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
+}
+
+func (x *RecordSet) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RecordSet) GetType() uint32 {
+	if x != nil {
+		return x.Type
+	}
+	return 0
+}
+
+func (x *RecordSet) GetTtl() uint32 {
+	if x != nil {
+		return x.Ttl
+	}
+	return 0
+}
+
+func (x *RecordSet) GetData() [][]byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *RecordSet) GetPolicy() RecordSet_Policy {
+	if x != nil {
+		return x.Policy
+	}
+	return RecordSet_SIMPLE
+}
+
+func (x *RecordSet) GetSetIdentifier() string {
+	if x != nil {
+		return x.SetIdentifier
+	}
+	return ""
+}
+
+func (x *RecordSet) GetWeight() uint32 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *RecordSet) GetUnhealthy() bool {
+	if x != nil {
+		return x.Unhealthy
+	}
+	return false
+}
+
+func (x *RecordSet) GetAlias() string {
+	if x != nil {
+		return x.Alias
+	}
+	return ""
+}
+
+func (x *RecordSet) GetEvaluateAlias() bool {
+	if x != nil {
+		return x.EvaluateAlias
+	}
+	return false
+}
+
 type PrefixList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -5356,7 +5631,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5368,7 +5643,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5381,7 +5656,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *PrefixList) GetId() string {
@@ -5415,7 +5690,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5427,7 +5702,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5440,7 +5715,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Name) GetHost() string {
@@ -5503,7 +5778,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5515,7 +5790,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5528,7 +5803,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *FlowLog) GetId() string {
@@ -5598,7 +5873,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5610,7 +5885,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5623,7 +5898,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -5655,7 +5930,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5667,7 +5942,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5680,7 +5955,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -5729,7 +6004,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5741,7 +6016,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5754,7 +6029,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -5793,7 +6068,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5805,7 +6080,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5818,7 +6093,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -5877,7 +6152,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5889,7 +6164,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5902,7 +6177,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -5955,7 +6230,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5967,7 +6242,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5980,7 +6255,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Subnet) GetId() string {
@@ -6042,7 +6317,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6054,7 +6329,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6067,7 +6342,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Route) GetDestination() string {
@@ -6096,7 +6371,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6108,7 +6383,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6121,7 +6396,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -6147,7 +6422,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6159,7 +6434,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6172,7 +6447,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Remote) GetId() string {
@@ -6244,7 +6519,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6256,7 +6531,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6269,7 +6544,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Group) GetId() string {
@@ -6323,7 +6598,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6335,7 +6610,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6348,7 +6623,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Neighbour) GetId() string {
@@ -6402,7 +6677,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6414,7 +6689,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6427,7 +6702,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Rule) GetId() string {
@@ -6503,7 +6778,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6515,7 +6790,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6528,7 +6803,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -6597,7 +6872,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6609,7 +6884,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6622,7 +6897,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -6645,7 +6920,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6657,7 +6932,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6670,7 +6945,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -6725,7 +7000,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6737,7 +7012,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6750,7 +7025,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -6878,7 +7153,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6890,7 +7165,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6903,7 +7178,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -7038,7 +7313,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7050,7 +7325,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7063,7 +7338,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -7099,7 +7374,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7111,7 +7386,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7124,7 +7399,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *NATStatus) GetId() string {
@@ -7168,7 +7443,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7180,7 +7455,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7193,7 +7468,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -7319,7 +7594,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7331,7 +7606,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7344,7 +7619,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -7372,7 +7647,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7384,7 +7659,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7397,7 +7672,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Step) GetName() string {
@@ -7437,7 +7712,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7449,7 +7724,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7462,7 +7737,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -7545,7 +7820,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7557,7 +7832,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7570,7 +7845,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -7713,7 +7988,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7725,7 +8000,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7738,7 +8013,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Command) GetId() uint64 {
@@ -8099,7 +8374,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8111,7 +8386,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8124,7 +8399,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -8143,7 +8418,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8155,7 +8430,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8168,7 +8443,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -8182,7 +8457,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8194,7 +8469,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8207,7 +8482,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -8230,7 +8505,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8242,7 +8517,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8255,7 +8530,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -8296,7 +8571,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8308,7 +8583,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8321,7 +8596,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -8349,7 +8624,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8361,7 +8636,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8374,7 +8649,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -8429,7 +8704,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8441,7 +8716,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8454,7 +8729,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -8494,7 +8769,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8506,7 +8781,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8519,7 +8794,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -8691,7 +8966,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8703,7 +8978,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8716,7 +8991,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -8786,7 +9061,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8798,7 +9073,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8811,7 +9086,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -8832,7 +9107,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8844,7 +9119,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8857,7 +9132,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -8880,7 +9155,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8892,7 +9167,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8905,7 +9180,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *KeepState) GetName() string {
@@ -8950,7 +9225,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8962,7 +9237,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8975,7 +9250,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -9022,7 +9297,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9034,7 +9309,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9047,7 +9322,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -9103,7 +9378,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9115,7 +9390,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9128,7 +9403,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -9164,7 +9439,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9176,7 +9451,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9189,7 +9464,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -9226,7 +9501,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9238,7 +9513,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9251,7 +9526,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -9293,7 +9568,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9305,7 +9580,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9318,7 +9593,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -9345,7 +9620,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9357,7 +9632,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9370,7 +9645,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -9397,7 +9672,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9409,7 +9684,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9422,7 +9697,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -9450,7 +9725,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9462,7 +9737,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9475,7 +9750,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -9505,7 +9780,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9517,7 +9792,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9530,7 +9805,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -9570,7 +9845,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9582,7 +9857,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9595,7 +9870,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -9622,7 +9897,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9634,7 +9909,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9647,7 +9922,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -9721,7 +9996,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9733,7 +10008,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9746,7 +10021,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -9804,7 +10079,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9816,7 +10091,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9829,7 +10104,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -9871,7 +10146,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9883,7 +10158,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9896,7 +10171,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Watch) GetName() string {
@@ -9959,7 +10234,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9971,7 +10246,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9984,7 +10259,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *EndWatch) GetName() string {
@@ -10017,7 +10292,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10029,7 +10304,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10042,7 +10317,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -10107,7 +10382,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10119,7 +10394,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10132,7 +10407,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Sighting) GetLink() string {
@@ -10175,7 +10450,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10187,7 +10462,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10200,7 +10475,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -10244,7 +10519,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10256,7 +10531,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10269,7 +10544,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -10321,7 +10596,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10333,7 +10608,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10346,7 +10621,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -10385,7 +10660,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10397,7 +10672,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10410,7 +10685,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 type TrustReply struct {
@@ -10422,7 +10697,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10434,7 +10709,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10447,7 +10722,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -10468,7 +10743,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10480,7 +10755,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10493,7 +10768,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -10525,7 +10800,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10537,7 +10812,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10550,7 +10825,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -10606,7 +10881,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10618,7 +10893,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10631,7 +10906,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -10661,7 +10936,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10673,7 +10948,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10686,7 +10961,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -10720,7 +10995,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10732,7 +11007,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10781,7 +11056,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10793,7 +11068,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10903,7 +11178,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10915,7 +11190,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11004,7 +11279,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11016,7 +11291,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11058,7 +11333,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11070,7 +11345,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11124,7 +11399,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11136,7 +11411,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11180,7 +11455,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11192,7 +11467,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11266,7 +11541,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11278,7 +11553,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11363,7 +11638,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11375,7 +11650,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11437,7 +11712,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11449,7 +11724,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11500,7 +11775,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11512,7 +11787,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11525,7 +11800,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55, 0}
+	return file_agent_proto_rawDescGZIP(), []int{57, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -11585,7 +11860,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11597,7 +11872,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11610,7 +11885,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55, 1}
+	return file_agent_proto_rawDescGZIP(), []int{57, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -11672,7 +11947,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11684,7 +11959,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11697,7 +11972,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55, 2}
+	return file_agent_proto_rawDescGZIP(), []int{57, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -11727,7 +12002,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11739,7 +12014,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11752,7 +12027,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56, 0}
+	return file_agent_proto_rawDescGZIP(), []int{58, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -11801,7 +12076,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11813,7 +12088,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11826,7 +12101,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -11863,7 +12138,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11875,7 +12150,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11888,7 +12163,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 1}
+	return file_agent_proto_rawDescGZIP(), []int{85, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -11930,7 +12205,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11942,7 +12217,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11955,7 +12230,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 0}
+	return file_agent_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -11982,7 +12257,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11994,7 +12269,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12007,7 +12282,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 1}
+	return file_agent_proto_rawDescGZIP(), []int{89, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -12027,7 +12302,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12039,7 +12314,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12052,7 +12327,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 2}
+	return file_agent_proto_rawDescGZIP(), []int{89, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -12079,7 +12354,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12091,7 +12366,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12104,7 +12379,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 3}
+	return file_agent_proto_rawDescGZIP(), []int{89, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -12135,7 +12410,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12147,7 +12422,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12160,7 +12435,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 4}
+	return file_agent_proto_rawDescGZIP(), []int{89, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -12211,7 +12486,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12223,7 +12498,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12236,7 +12511,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 5}
+	return file_agent_proto_rawDescGZIP(), []int{89, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -12280,7 +12555,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12292,7 +12567,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12305,7 +12580,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 6}
+	return file_agent_proto_rawDescGZIP(), []int{89, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -12439,7 +12714,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03put\x18\x03 \x03(\v2\x13.mica.agent.v1.ItemR\x03put\x12\x10\n" +
 	"\x03del\x18\x04 \x03(\tR\x03del\x121\n" +
 	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x13\n" +
-	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\x91\a\n" +
+	"\x04more\x18\x8f\x02 \x01(\bR\x04more\"\xcd\a\n" +
 	"\x04Item\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12)\n" +
 	"\x04boot\x18\x02 \x01(\v2\x13.mica.agent.v1.BootH\x00R\x04boot\x12/\n" +
@@ -12457,7 +12732,9 @@ const file_agent_proto_rawDesc = "" +
 	"encryption\x120\n" +
 	"\x06mirror\x18\xcd\b \x01(\v2\x15.mica.agent.v1.MirrorH\x00R\x06mirror\x12'\n" +
 	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANH\x00R\x03lan\x128\n" +
-	"\tneighbour\x18n \x01(\v2\x18.mica.agent.v1.NeighbourH\x00R\tneighbour\x126\n" +
+	"\tneighbour\x18n \x01(\v2\x18.mica.agent.v1.NeighbourH\x00R\tneighbour\x12:\n" +
+	"\n" +
+	"record_set\x18\x90\b \x01(\v2\x18.mica.agent.v1.RecordSetH\x00R\trecordSet\x126\n" +
 	"\bsnapshot\x18\xa2\x02 \x01(\v2\x17.mica.agent.v1.SnapshotH\x00R\bsnapshot\x12*\n" +
 	"\x04line\x18\xa3\x02 \x01(\v2\x13.mica.agent.v1.LineH\x00R\x04line\x120\n" +
 	"\x06export\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ExportH\x00R\x06export\x126\n" +
@@ -12878,7 +13155,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xb6\x03\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\x8e\x04\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
@@ -12892,7 +13169,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x04acls\x18\x14 \x03(\v2\x12.mica.agent.v1.ACLR\x04acls\x122\n" +
 	"\bpeerings\x18\x15 \x03(\v2\x16.mica.agent.v1.PeeringR\bpeerings\x12.\n" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
-	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomainJ\x04\b\a\x10\b\"H\n" +
+	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
+	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12$\n" +
+	"\rcloud_domains\x18\x91\b \x03(\tR\fcloudDomainsJ\x04\b\a\x10\b\"H\n" +
 	"\x03ACL\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x121\n" +
 	"\aentries\x18\x02 \x03(\v2\x17.mica.agent.v1.ACLEntryR\aentries\"\x9e\x01\n" +
@@ -12907,7 +13186,33 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x14\n" +
 	"\x05cidrs\x18\x03 \x03(\tR\x05cidrs\x12\x14\n" +
-	"\x05names\x18n \x01(\bR\x05names\"2\n" +
+	"\x05names\x18n \x01(\bR\x05names\"J\n" +
+	"\n" +
+	"HostedZone\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
+	"\aprivate\x18\x03 \x01(\bR\aprivate\"\x90\x03\n" +
+	"\tRecordSet\x12\x12\n" +
+	"\x04zone\x18\x01 \x01(\tR\x04zone\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
+	"\x04type\x18\x03 \x01(\rR\x04type\x12\x10\n" +
+	"\x03ttl\x18\x04 \x01(\rR\x03ttl\x12\x12\n" +
+	"\x04data\x18\x05 \x03(\fR\x04data\x127\n" +
+	"\x06policy\x18\x06 \x01(\x0e2\x1f.mica.agent.v1.RecordSet.PolicyR\x06policy\x12%\n" +
+	"\x0eset_identifier\x18\a \x01(\tR\rsetIdentifier\x12\x16\n" +
+	"\x06weight\x18\b \x01(\rR\x06weight\x12\x1c\n" +
+	"\tunhealthy\x18\t \x01(\bR\tunhealthy\x12\x14\n" +
+	"\x05alias\x18\n" +
+	" \x01(\tR\x05alias\x12%\n" +
+	"\x0eevaluate_alias\x18\v \x01(\bR\revaluateAlias\"N\n" +
+	"\x06Policy\x12\n" +
+	"\n" +
+	"\x06SIMPLE\x10\x00\x12\f\n" +
+	"\bWEIGHTED\x10\x01\x12\v\n" +
+	"\aPRIMARY\x10\x02\x12\r\n" +
+	"\tSECONDARY\x10\x03\x12\x0e\n" +
+	"\n" +
+	"MULTIVALUE\x10\x04\"2\n" +
 	"\n" +
 	"PrefixList\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
@@ -13476,349 +13781,355 @@ func file_agent_proto_rawDescGZIP() []byte {
 	return file_agent_proto_rawDescData
 }
 
-var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 7)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 153)
+var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 155)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
 	(Interface_Detach)(0),             // 2: mica.agent.v1.Interface.Detach
-	(NATStatus_State)(0),              // 3: mica.agent.v1.NATStatus.State
-	(AttachmentStatus_State)(0),       // 4: mica.agent.v1.AttachmentStatus.State
-	(VolumeStatus_State)(0),           // 5: mica.agent.v1.VolumeStatus.State
-	(SnapshotStatus_State)(0),         // 6: mica.agent.v1.SnapshotStatus.State
-	(*Measurements)(nil),              // 7: mica.agent.v1.Measurements
-	(*Measurement)(nil),               // 8: mica.agent.v1.Measurement
-	(*MeasureReply)(nil),              // 9: mica.agent.v1.MeasureReply
-	(*FromAgent)(nil),                 // 10: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),                   // 11: mica.agent.v1.ToAgent
-	(*Redirect)(nil),                  // 12: mica.agent.v1.Redirect
-	(*Servers)(nil),                   // 13: mica.agent.v1.Servers
-	(*Server)(nil),                    // 14: mica.agent.v1.Server
-	(*Hello)(nil),                     // 15: mica.agent.v1.Hello
-	(*NUMANode)(nil),                  // 16: mica.agent.v1.NUMANode
-	(*Welcome)(nil),                   // 17: mica.agent.v1.Welcome
-	(*History)(nil),                   // 18: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 19: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 20: mica.agent.v1.Lease
-	(*Update)(nil),                    // 21: mica.agent.v1.Update
-	(*Item)(nil),                      // 22: mica.agent.v1.Item
-	(*Boot)(nil),                      // 23: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 24: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 25: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 26: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 27: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 28: mica.agent.v1.Processor
-	(*Template)(nil),                  // 29: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 30: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 31: mica.agent.v1.Disk
-	(*From)(nil),                      // 32: mica.agent.v1.From
-	(*To)(nil),                        // 33: mica.agent.v1.To
-	(*Interface)(nil),                 // 34: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 35: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 36: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 37: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 38: mica.agent.v1.NATGateway
-	(*Balancer)(nil),                  // 39: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 40: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 41: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 42: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 43: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 44: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 45: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 46: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 47: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 48: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 49: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 50: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 51: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 52: mica.agent.v1.Export
-	(*Upload)(nil),                    // 53: mica.agent.v1.Upload
-	(*Line)(nil),                      // 54: mica.agent.v1.Line
-	(*VPC)(nil),                       // 55: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 56: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 57: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 58: mica.agent.v1.Peering
-	(*PrefixList)(nil),                // 59: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 60: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 61: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 62: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 63: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 64: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 65: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 66: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 67: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 68: mica.agent.v1.Route
-	(*Members)(nil),                   // 69: mica.agent.v1.Members
-	(*Remote)(nil),                    // 70: mica.agent.v1.Remote
-	(*Group)(nil),                     // 71: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 72: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 73: mica.agent.v1.Rule
-	(*Report)(nil),                    // 74: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 75: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 76: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 77: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 78: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 79: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 80: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 81: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 82: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 83: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 84: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 85: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 86: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 87: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 88: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 89: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 90: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 91: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 92: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 93: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 94: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 95: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 96: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 97: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 98: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 99: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 100: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 101: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 102: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 103: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 104: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 105: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 106: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 107: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 108: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 109: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 110: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 111: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 112: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 113: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 114: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 115: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 116: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 117: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 118: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 119: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 120: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 121: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 122: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 123: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 124: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 125: mica.agent.v1.ConnectKeysReply
-	nil,                               // 126: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 127: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 128: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 129: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 130: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 131: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 132: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 133: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 134: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 135: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 136: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 137: mica.agent.v1.Balancer.Target
-	nil,                               // 138: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 139: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 140: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 141: mica.agent.v1.NodeStatus.Health
-	nil,                               // 142: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 143: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 144: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 145: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 146: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 147: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 148: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 149: mica.agent.v1.HostLoad.Guest
-	nil,                               // 150: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 151: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 152: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 153: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 154: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 155: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 156: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 157: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 158: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 159: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(RecordSet_Policy)(0),             // 3: mica.agent.v1.RecordSet.Policy
+	(NATStatus_State)(0),              // 4: mica.agent.v1.NATStatus.State
+	(AttachmentStatus_State)(0),       // 5: mica.agent.v1.AttachmentStatus.State
+	(VolumeStatus_State)(0),           // 6: mica.agent.v1.VolumeStatus.State
+	(SnapshotStatus_State)(0),         // 7: mica.agent.v1.SnapshotStatus.State
+	(*Measurements)(nil),              // 8: mica.agent.v1.Measurements
+	(*Measurement)(nil),               // 9: mica.agent.v1.Measurement
+	(*MeasureReply)(nil),              // 10: mica.agent.v1.MeasureReply
+	(*FromAgent)(nil),                 // 11: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),                   // 12: mica.agent.v1.ToAgent
+	(*Redirect)(nil),                  // 13: mica.agent.v1.Redirect
+	(*Servers)(nil),                   // 14: mica.agent.v1.Servers
+	(*Server)(nil),                    // 15: mica.agent.v1.Server
+	(*Hello)(nil),                     // 16: mica.agent.v1.Hello
+	(*NUMANode)(nil),                  // 17: mica.agent.v1.NUMANode
+	(*Welcome)(nil),                   // 18: mica.agent.v1.Welcome
+	(*History)(nil),                   // 19: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 20: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 21: mica.agent.v1.Lease
+	(*Update)(nil),                    // 22: mica.agent.v1.Update
+	(*Item)(nil),                      // 23: mica.agent.v1.Item
+	(*Boot)(nil),                      // 24: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 25: mica.agent.v1.Hardware
+	(*Pinning)(nil),                   // 26: mica.agent.v1.Pinning
+	(*Peripherals)(nil),               // 27: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),                  // 28: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 29: mica.agent.v1.Processor
+	(*Template)(nil),                  // 30: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 31: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 32: mica.agent.v1.Disk
+	(*From)(nil),                      // 33: mica.agent.v1.From
+	(*To)(nil),                        // 34: mica.agent.v1.To
+	(*Interface)(nil),                 // 35: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 36: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 37: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 38: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 39: mica.agent.v1.NATGateway
+	(*Balancer)(nil),                  // 40: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 41: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 42: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 43: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 44: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 45: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 46: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 47: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 48: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 49: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 50: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 51: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 52: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 53: mica.agent.v1.Export
+	(*Upload)(nil),                    // 54: mica.agent.v1.Upload
+	(*Line)(nil),                      // 55: mica.agent.v1.Line
+	(*VPC)(nil),                       // 56: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 57: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 58: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 59: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 60: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 61: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 62: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 63: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 64: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 65: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 66: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 67: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 68: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 69: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 70: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 71: mica.agent.v1.Route
+	(*Members)(nil),                   // 72: mica.agent.v1.Members
+	(*Remote)(nil),                    // 73: mica.agent.v1.Remote
+	(*Group)(nil),                     // 74: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 75: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 76: mica.agent.v1.Rule
+	(*Report)(nil),                    // 77: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 78: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 79: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 80: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 81: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 82: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 83: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 84: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 85: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 86: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 87: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 88: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 89: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 90: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 91: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 92: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 93: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 94: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 95: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 96: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 97: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 98: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 99: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 100: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 101: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 102: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 103: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 104: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 105: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 106: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 107: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 108: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 109: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 110: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 111: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 112: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 113: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 114: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 115: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 116: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 117: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 118: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 119: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 120: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 121: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 122: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 123: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 124: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 125: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 126: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 127: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 128: mica.agent.v1.ConnectKeysReply
+	nil,                               // 129: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 130: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 131: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 132: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 133: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 134: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 135: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 136: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 137: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 138: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 139: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 140: mica.agent.v1.Balancer.Target
+	nil,                               // 141: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 142: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 143: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 144: mica.agent.v1.NodeStatus.Health
+	nil,                               // 145: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 146: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 147: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 148: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 149: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 150: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 151: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 152: mica.agent.v1.HostLoad.Guest
+	nil,                               // 153: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 154: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 155: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 156: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 157: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 158: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 159: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 160: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 161: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 162: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
-	8,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	126, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	15,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	19,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	74,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	117, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	17,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	21,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	86,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	20,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	12,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	13,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	14,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	14,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	16,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	127, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	18,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	22,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	18,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	23,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	45,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	55,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	71,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	70,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	38,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	61,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	59,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	69,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	63,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	62,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	35,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	72,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	49,  // 32: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	54,  // 33: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	52,  // 34: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	29,  // 35: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	0,   // 36: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	25,  // 37: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	34,  // 38: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	41,  // 39: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	32,  // 40: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	33,  // 41: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	31,  // 42: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	79,  // 43: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	24,  // 44: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 45: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	27,  // 46: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	26,  // 47: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	23,  // 48: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	45,  // 49: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 50: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	37,  // 51: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 52: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	35,  // 53: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	34,  // 54: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	39,  // 55: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	128, // 56: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	130, // 57: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	135, // 58: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	129, // 59: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	140, // 60: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	142, // 61: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	43,  // 62: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	42,  // 63: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	143, // 64: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	44,  // 65: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	48,  // 66: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	48,  // 67: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	53,  // 68: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	50,  // 69: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	67,  // 70: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	60,  // 71: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	56,  // 72: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	58,  // 73: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	66,  // 74: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	57,  // 75: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	144, // 76: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	147, // 77: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	64,  // 78: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	68,  // 79: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	73,  // 80: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	60,  // 81: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	81,  // 82: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	84,  // 83: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	80,  // 84: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	40,  // 85: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	85,  // 86: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	30,  // 87: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	75,  // 88: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	77,  // 89: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	76,  // 90: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	23,  // 91: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	45,  // 92: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	45,  // 93: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	28,  // 94: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	65,  // 95: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	36,  // 96: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	78,  // 97: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	3,   // 98: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	83,  // 99: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	82,  // 100: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	4,   // 101: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	5,   // 102: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	6,   // 103: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	51,  // 104: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	105, // 105: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	106, // 106: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	109, // 107: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	110, // 108: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	113, // 109: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	114, // 110: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	104, // 111: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	100, // 112: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	102, // 113: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	103, // 114: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	97,  // 115: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	98,  // 116: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	99,  // 117: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	107, // 118: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	91,  // 119: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	108, // 120: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	87,  // 121: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	88,  // 122: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	89,  // 123: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	92,  // 124: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	94,  // 125: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	96,  // 126: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	148, // 127: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	149, // 128: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	150, // 129: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	151, // 130: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	152, // 131: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	153, // 132: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	154, // 133: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	155, // 134: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	156, // 135: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	157, // 136: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	112, // 137: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	116, // 138: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	112, // 139: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	119, // 140: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	158, // 141: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	159, // 142: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	131, // 143: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	138, // 144: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	133, // 145: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	134, // 146: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	132, // 147: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	132, // 148: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	139, // 149: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	136, // 150: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	137, // 151: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	141, // 152: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	145, // 153: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	146, // 154: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	146, // 155: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	64,  // 156: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	10,  // 157: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	118, // 158: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	122, // 159: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	118, // 160: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	120, // 161: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	46,  // 162: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	124, // 163: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	7,   // 164: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 165: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	118, // 166: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	123, // 167: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	118, // 168: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	121, // 169: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	47,  // 170: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	125, // 171: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	9,   // 172: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	165, // [165:173] is the sub-list for method output_type
-	157, // [157:165] is the sub-list for method input_type
-	157, // [157:157] is the sub-list for extension type_name
-	157, // [157:157] is the sub-list for extension extendee
-	0,   // [0:157] is the sub-list for field type_name
+	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
+	129, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	16,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	20,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	77,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	120, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	18,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	22,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	89,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	21,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	13,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	14,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	15,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	15,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	17,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	130, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	19,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	23,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	19,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	24,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	46,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	56,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	74,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	73,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	39,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	64,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	62,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	72,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	66,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	65,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	36,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	75,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	61,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	50,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	55,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	53,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	30,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	26,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	35,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	42,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	33,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	34,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	32,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	82,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	25,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	28,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	27,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	24,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	46,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 51: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	38,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 53: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	36,  // 54: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	35,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	40,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	131, // 57: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	133, // 58: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	138, // 59: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	132, // 60: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	143, // 61: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	145, // 62: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	44,  // 63: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	43,  // 64: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	146, // 65: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	45,  // 66: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	49,  // 67: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	49,  // 68: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	54,  // 69: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	51,  // 70: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	70,  // 71: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	63,  // 72: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	57,  // 73: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	59,  // 74: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	69,  // 75: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	60,  // 76: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	58,  // 77: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 78: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	147, // 79: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	150, // 80: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	67,  // 81: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	71,  // 82: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	76,  // 83: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	63,  // 84: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	84,  // 85: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	87,  // 86: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	83,  // 87: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	41,  // 88: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	88,  // 89: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	31,  // 90: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	78,  // 91: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	80,  // 92: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	79,  // 93: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	24,  // 94: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	46,  // 95: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	46,  // 96: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	29,  // 97: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	68,  // 98: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	37,  // 99: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	81,  // 100: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	4,   // 101: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	86,  // 102: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	85,  // 103: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 104: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 105: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 106: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	52,  // 107: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	108, // 108: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	109, // 109: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	112, // 110: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	113, // 111: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	116, // 112: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	117, // 113: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	107, // 114: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	103, // 115: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	105, // 116: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	106, // 117: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	100, // 118: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	101, // 119: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	102, // 120: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	110, // 121: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	94,  // 122: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	111, // 123: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	90,  // 124: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	91,  // 125: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	92,  // 126: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	95,  // 127: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	97,  // 128: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	99,  // 129: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	151, // 130: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	152, // 131: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	153, // 132: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	154, // 133: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	155, // 134: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	156, // 135: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	157, // 136: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	158, // 137: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	159, // 138: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	160, // 139: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	115, // 140: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	119, // 141: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	115, // 142: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	122, // 143: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	161, // 144: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	162, // 145: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	134, // 146: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	141, // 147: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	136, // 148: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	137, // 149: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	135, // 150: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	135, // 151: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	142, // 152: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	139, // 153: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	140, // 154: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	144, // 155: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	148, // 156: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	149, // 157: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	149, // 158: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	67,  // 159: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 160: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	121, // 161: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	125, // 162: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	121, // 163: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	123, // 164: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	47,  // 165: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	127, // 166: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 167: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 168: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	121, // 169: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	126, // 170: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	121, // 171: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	124, // 172: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	48,  // 173: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	128, // 174: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 175: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	168, // [168:176] is the sub-list for method output_type
+	160, // [160:168] is the sub-list for method input_type
+	160, // [160:160] is the sub-list for extension type_name
+	160, // [160:160] is the sub-list for extension extendee
+	0,   // [0:160] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -13854,12 +14165,13 @@ func file_agent_proto_init() {
 		(*Item_Mirror)(nil),
 		(*Item_Lan)(nil),
 		(*Item_Neighbour)(nil),
+		(*Item_RecordSet)(nil),
 		(*Item_Snapshot)(nil),
 		(*Item_Line)(nil),
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[79].OneofWrappers = []any{
+	file_agent_proto_msgTypes[81].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -13883,7 +14195,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[87].OneofWrappers = []any{
+	file_agent_proto_msgTypes[89].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -13898,8 +14210,8 @@ func file_agent_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
-			NumEnums:      7,
-			NumMessages:   153,
+			NumEnums:      8,
+			NumMessages:   155,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
