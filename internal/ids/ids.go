@@ -23,6 +23,8 @@ const (
 	InternetGateway = "igw"
 	VPNGateway      = "vgw"
 	CustomerGateway = "cgw"
+	ClientVPN       = "cvpn-endpoint"
+	ClientVPNAssoc  = "cvpn-assoc"
 	LAN             = "op" // an Outpost
 	LocalGateway    = "lgw"
 	PublicExclusion = "vpcbpa-exclude"

@@ -104,6 +104,18 @@ type Interface struct {
 	DenyInternet6 bool
 	// VPCEndpoint says, with Connect, that it is a node of a VPC endpoint, which accepts connections on port 443.
 	VPCEndpoint bool
+	// ClientVPN is set, with Connect, if a VPN server runs behind the interface.
+	ClientVPN *ClientVPN
+}
+
+// ClientVPN is the server of a Client VPN endpoint.
+type ClientVPN struct {
+	Address netip.Addr // the public address that clients connect to; it is not one of the interface's
+	TCP     bool       // otherwise UDP
+	Port    int
+	Clients netip.Prefix // the clients' addresses inside the tunnel
+	// Clients reach the addresses that are in one of Routes and in one of Authorized.
+	Routes, Authorized []netip.Prefix
 }
 
 // Boxed reports whether a namespace of ours stands behind the interface, and no guest.

@@ -314,6 +314,8 @@ type NATGateway struct {
 	Rescued time.Time `since:"5"`
 
 	Endpoint string `since:"9"` // the VPC endpoint of a row of the table EndpointNodes
+
+	ClientVPN string `since:"11"` // the Client VPN endpoint of a row of the table ClientVPNNodes
 }
 
 // PeeringSide is one of the two VPCs of a peering.
