@@ -225,7 +225,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53, 0}
+	return file_agent_proto_rawDescGZIP(), []int{57, 0}
 }
 
 type NATStatus_State int32
@@ -271,7 +271,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75, 0}
+	return file_agent_proto_rawDescGZIP(), []int{79, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -319,7 +319,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77, 0}
+	return file_agent_proto_rawDescGZIP(), []int{81, 0}
 }
 
 type VolumeStatus_State int32
@@ -368,7 +368,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -421,7 +421,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80, 0}
+	return file_agent_proto_rawDescGZIP(), []int{84, 0}
 }
 
 type Measurements struct {
@@ -3345,6 +3345,7 @@ type NATGateway struct {
 	Deleted       bool                   `protobuf:"varint,170,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	Endpoint      bool                   `protobuf:"varint,410,opt,name=endpoint,proto3" json:"endpoint,omitempty"`                         // it is an instance connect endpoint: OpenTunnel begins connections there
 	Balancer      *Balancer              `protobuf:"bytes,600,opt,name=balancer,proto3" json:"balancer,omitempty"`                          // it is a node of this load balancer
+	ClientVpn     *ClientVPN             `protobuf:"bytes,1060,opt,name=client_vpn,json=clientVpn,proto3" json:"client_vpn,omitempty"`      // with endpoint: it runs this VPN server. Only for hosts with the feature "client-vpn"
 	VpcEndpoint   string                 `protobuf:"bytes,900,opt,name=vpc_endpoint,json=vpcEndpoint,proto3" json:"vpc_endpoint,omitempty"` // with endpoint: it is a node of this VPC endpoint, and serves the API on port 443
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3415,11 +3416,431 @@ func (x *NATGateway) GetBalancer() *Balancer {
 	return nil
 }
 
+func (x *NATGateway) GetClientVpn() *ClientVPN {
+	if x != nil {
+		return x.ClientVpn
+	}
+	return nil
+}
+
 func (x *NATGateway) GetVpcEndpoint() string {
 	if x != nil {
 		return x.VpcEndpoint
 	}
 	return ""
+}
+
+// ClientVPN describes the server of a Client VPN endpoint. Its node reports a NodeStatus with only an id and a failure.
+type ClientVPN struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Id       string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Address  string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`   // the public address that clients connect to
+	Protocol string                 `protobuf:"bytes,3,opt,name=protocol,proto3" json:"protocol,omitempty"` // udp or tcp
+	Port     int32                  `protobuf:"varint,4,opt,name=port,proto3" json:"port,omitempty"`
+	Clients  string                 `protobuf:"bytes,5,opt,name=clients,proto3" json:"clients,omitempty"` // the block of the clients' addresses
+	// Clients reach the addresses that are in one of the routes and in one of the authorized blocks.
+	Routes              []string `protobuf:"bytes,6,rep,name=routes,proto3" json:"routes,omitempty"`
+	Authorized          []string `protobuf:"bytes,7,rep,name=authorized,proto3" json:"authorized,omitempty"`
+	SplitTunnel         bool     `protobuf:"varint,8,opt,name=split_tunnel,json=splitTunnel,proto3" json:"split_tunnel,omitempty"` // clients send only the traffic for the routes through the tunnel
+	DnsServers          []string `protobuf:"bytes,9,rep,name=dns_servers,json=dnsServers,proto3" json:"dns_servers,omitempty"`
+	Certificate         []byte   `protobuf:"bytes,10,opt,name=certificate,proto3" json:"certificate,omitempty"`                                      // PEM, with the chain
+	Key                 []byte   `protobuf:"bytes,11,opt,name=key,proto3" json:"key,omitempty"`                                                      // PEM
+	ClientAuthorities   []byte   `protobuf:"bytes,12,opt,name=client_authorities,json=clientAuthorities,proto3" json:"client_authorities,omitempty"` // PEM
+	Revocations         []byte   `protobuf:"bytes,13,opt,name=revocations,proto3" json:"revocations,omitempty"`                                      // a certificate revocation list in PEM, or empty
+	SessionSeconds      int32    `protobuf:"varint,14,opt,name=session_seconds,json=sessionSeconds,proto3" json:"session_seconds,omitempty"`
+	DisconnectOnTimeout bool     `protobuf:"varint,15,opt,name=disconnect_on_timeout,json=disconnectOnTimeout,proto3" json:"disconnect_on_timeout,omitempty"` // a client whose session has timed out is told not to reconnect
+	Banner              string   `protobuf:"bytes,16,opt,name=banner,proto3" json:"banner,omitempty"`
+	LogConnections      bool     `protobuf:"varint,17,opt,name=log_connections,json=logConnections,proto3" json:"log_connections,omitempty"` // as the lines of a Measurement of the node
+	// For the records of flow logs.
+	Account       string `protobuf:"bytes,18,opt,name=account,proto3" json:"account,omitempty"`
+	Region        string `protobuf:"bytes,19,opt,name=region,proto3" json:"region,omitempty"`
+	ZoneId        string `protobuf:"bytes,20,opt,name=zone_id,json=zoneId,proto3" json:"zone_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClientVPN) Reset() {
+	*x = ClientVPN{}
+	mi := &file_agent_proto_msgTypes[32]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClientVPN) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClientVPN) ProtoMessage() {}
+
+func (x *ClientVPN) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[32]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClientVPN.ProtoReflect.Descriptor instead.
+func (*ClientVPN) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{32}
+}
+
+func (x *ClientVPN) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetProtocol() string {
+	if x != nil {
+		return x.Protocol
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetPort() int32 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+func (x *ClientVPN) GetClients() string {
+	if x != nil {
+		return x.Clients
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetRoutes() []string {
+	if x != nil {
+		return x.Routes
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetAuthorized() []string {
+	if x != nil {
+		return x.Authorized
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetSplitTunnel() bool {
+	if x != nil {
+		return x.SplitTunnel
+	}
+	return false
+}
+
+func (x *ClientVPN) GetDnsServers() []string {
+	if x != nil {
+		return x.DnsServers
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetCertificate() []byte {
+	if x != nil {
+		return x.Certificate
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetClientAuthorities() []byte {
+	if x != nil {
+		return x.ClientAuthorities
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetRevocations() []byte {
+	if x != nil {
+		return x.Revocations
+	}
+	return nil
+}
+
+func (x *ClientVPN) GetSessionSeconds() int32 {
+	if x != nil {
+		return x.SessionSeconds
+	}
+	return 0
+}
+
+func (x *ClientVPN) GetDisconnectOnTimeout() bool {
+	if x != nil {
+		return x.DisconnectOnTimeout
+	}
+	return false
+}
+
+func (x *ClientVPN) GetBanner() string {
+	if x != nil {
+		return x.Banner
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetLogConnections() bool {
+	if x != nil {
+		return x.LogConnections
+	}
+	return false
+}
+
+func (x *ClientVPN) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *ClientVPN) GetZoneId() string {
+	if x != nil {
+		return x.ZoneId
+	}
+	return ""
+}
+
+// VPNConnections asks for the connections of a Client VPN server on the host. The reply's data is a VPNConnectionList.
+type VPNConnections struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	InterfaceId   string                 `protobuf:"bytes,1,opt,name=interface_id,json=interfaceId,proto3" json:"interface_id,omitempty"`
+	Terminate     []string               `protobuf:"bytes,2,rep,name=terminate,proto3" json:"terminate,omitempty"` // ids of connections to end first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VPNConnections) Reset() {
+	*x = VPNConnections{}
+	mi := &file_agent_proto_msgTypes[33]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VPNConnections) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VPNConnections) ProtoMessage() {}
+
+func (x *VPNConnections) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[33]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VPNConnections.ProtoReflect.Descriptor instead.
+func (*VPNConnections) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{33}
+}
+
+func (x *VPNConnections) GetInterfaceId() string {
+	if x != nil {
+		return x.InterfaceId
+	}
+	return ""
+}
+
+func (x *VPNConnections) GetTerminate() []string {
+	if x != nil {
+		return x.Terminate
+	}
+	return nil
+}
+
+// VPNConnectionList has the open connections, and those that ended in the last hour.
+type VPNConnectionList struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Connections   []*VPNConnection       `protobuf:"bytes,1,rep,name=connections,proto3" json:"connections,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VPNConnectionList) Reset() {
+	*x = VPNConnectionList{}
+	mi := &file_agent_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VPNConnectionList) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VPNConnectionList) ProtoMessage() {}
+
+func (x *VPNConnectionList) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VPNConnectionList.ProtoReflect.Descriptor instead.
+func (*VPNConnectionList) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{34}
+}
+
+func (x *VPNConnectionList) GetConnections() []*VPNConnection {
+	if x != nil {
+		return x.Connections
+	}
+	return nil
+}
+
+type VPNConnection struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Id              string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	CommonName      string                 `protobuf:"bytes,2,opt,name=common_name,json=commonName,proto3" json:"common_name,omitempty"`
+	ClientIp        string                 `protobuf:"bytes,3,opt,name=client_ip,json=clientIp,proto3" json:"client_ip,omitempty"` // in the tunnel
+	Device          string                 `protobuf:"bytes,4,opt,name=device,proto3" json:"device,omitempty"`                     // address and port that the client connects from
+	EstablishedUnix int64                  `protobuf:"varint,5,opt,name=established_unix,json=establishedUnix,proto3" json:"established_unix,omitempty"`
+	UpdatedUnix     int64                  `protobuf:"varint,6,opt,name=updated_unix,json=updatedUnix,proto3" json:"updated_unix,omitempty"`
+	EndedUnix       int64                  `protobuf:"varint,7,opt,name=ended_unix,json=endedUnix,proto3" json:"ended_unix,omitempty"`          // 0 while it is open
+	IngressBytes    int64                  `protobuf:"varint,8,opt,name=ingress_bytes,json=ingressBytes,proto3" json:"ingress_bytes,omitempty"` // from the client
+	EgressBytes     int64                  `protobuf:"varint,9,opt,name=egress_bytes,json=egressBytes,proto3" json:"egress_bytes,omitempty"`
+	Terminating     bool                   `protobuf:"varint,10,opt,name=terminating,proto3" json:"terminating,omitempty"` // the client was told to disconnect
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *VPNConnection) Reset() {
+	*x = VPNConnection{}
+	mi := &file_agent_proto_msgTypes[35]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VPNConnection) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VPNConnection) ProtoMessage() {}
+
+func (x *VPNConnection) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[35]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VPNConnection.ProtoReflect.Descriptor instead.
+func (*VPNConnection) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{35}
+}
+
+func (x *VPNConnection) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *VPNConnection) GetCommonName() string {
+	if x != nil {
+		return x.CommonName
+	}
+	return ""
+}
+
+func (x *VPNConnection) GetClientIp() string {
+	if x != nil {
+		return x.ClientIp
+	}
+	return ""
+}
+
+func (x *VPNConnection) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *VPNConnection) GetEstablishedUnix() int64 {
+	if x != nil {
+		return x.EstablishedUnix
+	}
+	return 0
+}
+
+func (x *VPNConnection) GetUpdatedUnix() int64 {
+	if x != nil {
+		return x.UpdatedUnix
+	}
+	return 0
+}
+
+func (x *VPNConnection) GetEndedUnix() int64 {
+	if x != nil {
+		return x.EndedUnix
+	}
+	return 0
+}
+
+func (x *VPNConnection) GetIngressBytes() int64 {
+	if x != nil {
+		return x.IngressBytes
+	}
+	return 0
+}
+
+func (x *VPNConnection) GetEgressBytes() int64 {
+	if x != nil {
+		return x.EgressBytes
+	}
+	return 0
+}
+
+func (x *VPNConnection) GetTerminating() bool {
+	if x != nil {
+		return x.Terminating
+	}
+	return false
 }
 
 // Balancer is all that a node of a load balancer needs. Attributes have ELB's names, and are left out where they have their defaults.
@@ -3437,7 +3858,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3449,7 +3870,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3462,7 +3883,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Balancer) GetArn() string {
@@ -3520,7 +3941,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3532,7 +3953,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3545,7 +3966,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -3613,7 +4034,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3625,7 +4046,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3638,7 +4059,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -3849,7 +4270,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3861,7 +4282,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3874,7 +4295,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -3923,7 +4344,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3935,7 +4356,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3948,7 +4369,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -4074,7 +4495,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4086,7 +4507,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4099,7 +4520,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -4162,7 +4583,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4174,7 +4595,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4187,7 +4608,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Volume) GetId() string {
@@ -4348,7 +4769,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4360,7 +4781,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4373,7 +4794,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -4400,7 +4821,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4412,7 +4833,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4425,7 +4846,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -4447,7 +4868,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4459,7 +4880,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4472,7 +4893,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -4517,7 +4938,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4529,7 +4950,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4542,7 +4963,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Snapshot) GetId() string {
@@ -4646,7 +5067,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4658,7 +5079,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4671,7 +5092,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Import) GetUrl() string {
@@ -4787,7 +5208,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4799,7 +5220,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4812,7 +5233,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -4873,7 +5294,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4885,7 +5306,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4898,7 +5319,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Export) GetId() string {
@@ -4962,7 +5383,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4974,7 +5395,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4987,7 +5408,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -5025,7 +5446,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5037,7 +5458,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5050,7 +5471,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Line) GetId() string {
@@ -5104,7 +5525,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5116,7 +5537,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5129,7 +5550,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *VPC) GetId() string {
@@ -5240,7 +5661,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5252,7 +5673,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5265,7 +5686,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ACL) GetId() string {
@@ -5296,7 +5717,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5308,7 +5729,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5321,7 +5742,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -5378,7 +5799,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5390,7 +5811,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5403,7 +5824,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Peering) GetId() string {
@@ -5446,7 +5867,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5458,7 +5879,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5471,7 +5892,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *HostedZone) GetId() string {
@@ -5516,7 +5937,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5528,7 +5949,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5541,7 +5962,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -5631,7 +6052,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5643,7 +6064,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5656,7 +6077,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *PrefixList) GetId() string {
@@ -5690,7 +6111,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5702,7 +6123,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5715,7 +6136,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Name) GetHost() string {
@@ -5778,7 +6199,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5790,7 +6211,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5803,7 +6224,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *FlowLog) GetId() string {
@@ -5873,7 +6294,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5885,7 +6306,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5898,7 +6319,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -5930,7 +6351,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5942,7 +6363,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5955,7 +6376,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -6004,7 +6425,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6016,7 +6437,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6029,7 +6450,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -6068,7 +6489,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6080,7 +6501,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6093,7 +6514,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -6152,7 +6573,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6164,7 +6585,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6177,7 +6598,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -6230,7 +6651,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6242,7 +6663,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6255,7 +6676,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Subnet) GetId() string {
@@ -6317,7 +6738,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6329,7 +6750,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6342,7 +6763,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Route) GetDestination() string {
@@ -6371,7 +6792,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6383,7 +6804,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6396,7 +6817,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -6422,7 +6843,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6434,7 +6855,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6447,7 +6868,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Remote) GetId() string {
@@ -6519,7 +6940,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6531,7 +6952,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6544,7 +6965,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Group) GetId() string {
@@ -6598,7 +7019,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6610,7 +7031,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6623,7 +7044,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Neighbour) GetId() string {
@@ -6677,7 +7098,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6689,7 +7110,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6702,7 +7123,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Rule) GetId() string {
@@ -6778,7 +7199,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6790,7 +7211,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6803,7 +7224,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -6872,7 +7293,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6884,7 +7305,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6897,7 +7318,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -6920,7 +7341,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6932,7 +7353,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6945,7 +7366,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -7000,7 +7421,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7012,7 +7433,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7025,7 +7446,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -7153,7 +7574,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7165,7 +7586,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7178,7 +7599,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -7313,7 +7734,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7325,7 +7746,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7338,7 +7759,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -7374,7 +7795,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7386,7 +7807,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7399,7 +7820,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *NATStatus) GetId() string {
@@ -7443,7 +7864,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7455,7 +7876,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7468,7 +7889,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -7594,7 +8015,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7606,7 +8027,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7619,7 +8040,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -7647,7 +8068,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7659,7 +8080,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7672,7 +8093,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Step) GetName() string {
@@ -7712,7 +8133,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7724,7 +8145,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7737,7 +8158,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -7820,7 +8241,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7832,7 +8253,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7845,7 +8266,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -7975,6 +8396,7 @@ type Command struct {
 	//	*Command_OpenScreen
 	//	*Command_ReadVariables
 	//	*Command_OpenTunnel
+	//	*Command_VpnConnections
 	//	*Command_Screenshot
 	//	*Command_Diagnose
 	//	*Command_ReadLoad
@@ -7988,7 +8410,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8000,7 +8422,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8013,7 +8435,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Command) GetId() uint64 {
@@ -8174,6 +8596,15 @@ func (x *Command) GetOpenTunnel() *OpenTunnel {
 	return nil
 }
 
+func (x *Command) GetVpnConnections() *VPNConnections {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_VpnConnections); ok {
+			return x.VpnConnections
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetScreenshot() *Screenshot {
 	if x != nil {
 		if x, ok := x.Kind.(*Command_Screenshot); ok {
@@ -8296,6 +8727,10 @@ type Command_OpenTunnel struct {
 	OpenTunnel *OpenTunnel `protobuf:"bytes,410,opt,name=open_tunnel,json=openTunnel,proto3,oneof"`
 }
 
+type Command_VpnConnections struct {
+	VpnConnections *VPNConnections `protobuf:"bytes,1060,opt,name=vpn_connections,json=vpnConnections,proto3,oneof"`
+}
+
 type Command_Screenshot struct {
 	Screenshot *Screenshot `protobuf:"bytes,500,opt,name=screenshot,proto3,oneof"`
 }
@@ -8352,6 +8787,8 @@ func (*Command_ReadVariables) isCommand_Kind() {}
 
 func (*Command_OpenTunnel) isCommand_Kind() {}
 
+func (*Command_VpnConnections) isCommand_Kind() {}
+
 func (*Command_Screenshot) isCommand_Kind() {}
 
 func (*Command_Diagnose) isCommand_Kind() {}
@@ -8374,7 +8811,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8386,7 +8823,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8399,7 +8836,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -8418,7 +8855,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8430,7 +8867,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8443,7 +8880,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -8457,7 +8894,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8469,7 +8906,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8482,7 +8919,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -8505,7 +8942,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8517,7 +8954,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8530,7 +8967,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -8571,7 +9008,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8583,7 +9020,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8596,7 +9033,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -8624,7 +9061,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8636,7 +9073,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8649,7 +9086,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -8704,7 +9141,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8716,7 +9153,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8729,7 +9166,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -8769,7 +9206,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8781,7 +9218,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8794,7 +9231,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -8966,7 +9403,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8978,7 +9415,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8991,7 +9428,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -9061,7 +9498,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9073,7 +9510,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9086,7 +9523,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -9107,7 +9544,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9119,7 +9556,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9132,7 +9569,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -9155,7 +9592,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9167,7 +9604,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9180,7 +9617,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *KeepState) GetName() string {
@@ -9225,7 +9662,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9237,7 +9674,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9250,7 +9687,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -9297,7 +9734,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9309,7 +9746,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9322,7 +9759,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -9378,7 +9815,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9390,7 +9827,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9403,7 +9840,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -9439,7 +9876,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9451,7 +9888,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9464,7 +9901,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -9501,7 +9938,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9513,7 +9950,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9526,7 +9963,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -9568,7 +10005,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9580,7 +10017,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9593,7 +10030,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -9620,7 +10057,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9632,7 +10069,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9645,7 +10082,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -9672,7 +10109,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9684,7 +10121,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9697,7 +10134,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -9725,7 +10162,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9737,7 +10174,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9750,7 +10187,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -9780,7 +10217,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9792,7 +10229,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9805,7 +10242,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -9845,7 +10282,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9857,7 +10294,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9870,7 +10307,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -9897,7 +10334,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9909,7 +10346,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9922,7 +10359,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -9996,7 +10433,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10008,7 +10445,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10021,7 +10458,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -10079,7 +10516,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10091,7 +10528,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10104,7 +10541,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -10146,7 +10583,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10158,7 +10595,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10171,7 +10608,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Watch) GetName() string {
@@ -10234,7 +10671,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10246,7 +10683,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10259,7 +10696,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *EndWatch) GetName() string {
@@ -10292,7 +10729,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10304,7 +10741,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10317,7 +10754,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -10382,7 +10819,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10394,7 +10831,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10407,7 +10844,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Sighting) GetLink() string {
@@ -10450,7 +10887,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10462,7 +10899,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10475,7 +10912,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -10519,7 +10956,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10531,7 +10968,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10544,7 +10981,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -10596,7 +11033,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10608,7 +11045,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10621,7 +11058,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -10660,7 +11097,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10672,7 +11109,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10685,7 +11122,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 type TrustReply struct {
@@ -10697,7 +11134,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10709,7 +11146,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10722,7 +11159,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -10743,7 +11180,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10755,7 +11192,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10768,7 +11205,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -10800,7 +11237,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10812,7 +11249,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10825,7 +11262,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -10881,7 +11318,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10893,7 +11330,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10906,7 +11343,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -10936,7 +11373,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10948,7 +11385,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10961,7 +11398,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -10995,7 +11432,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11007,7 +11444,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11056,7 +11493,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11068,7 +11505,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11081,7 +11518,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 2}
+	return file_agent_proto_rawDescGZIP(), []int{36, 2}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -11178,7 +11615,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11190,7 +11627,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11203,7 +11640,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 3}
+	return file_agent_proto_rawDescGZIP(), []int{36, 3}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -11279,7 +11716,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11291,7 +11728,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11304,7 +11741,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 4}
+	return file_agent_proto_rawDescGZIP(), []int{36, 4}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -11333,7 +11770,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11345,7 +11782,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11358,7 +11795,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 5}
+	return file_agent_proto_rawDescGZIP(), []int{36, 5}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -11399,7 +11836,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11411,7 +11848,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11424,7 +11861,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 6}
+	return file_agent_proto_rawDescGZIP(), []int{36, 6}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -11455,7 +11892,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11467,7 +11904,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11480,7 +11917,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 7}
+	return file_agent_proto_rawDescGZIP(), []int{36, 7}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -11541,7 +11978,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11553,7 +11990,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11566,7 +12003,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 8}
+	return file_agent_proto_rawDescGZIP(), []int{36, 8}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -11638,7 +12075,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11650,7 +12087,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11663,7 +12100,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32, 9}
+	return file_agent_proto_rawDescGZIP(), []int{36, 9}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -11712,7 +12149,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11724,7 +12161,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11737,7 +12174,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33, 1}
+	return file_agent_proto_rawDescGZIP(), []int{37, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -11775,7 +12212,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11787,7 +12224,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11800,7 +12237,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57, 0}
+	return file_agent_proto_rawDescGZIP(), []int{61, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -11860,7 +12297,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11872,7 +12309,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11885,7 +12322,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57, 1}
+	return file_agent_proto_rawDescGZIP(), []int{61, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -11947,7 +12384,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11959,7 +12396,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11972,7 +12409,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57, 2}
+	return file_agent_proto_rawDescGZIP(), []int{61, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -12002,7 +12439,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12014,7 +12451,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12027,7 +12464,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58, 0}
+	return file_agent_proto_rawDescGZIP(), []int{62, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -12076,7 +12513,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12088,7 +12525,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12101,7 +12538,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85, 0}
+	return file_agent_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -12138,7 +12575,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12150,7 +12587,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12163,7 +12600,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85, 1}
+	return file_agent_proto_rawDescGZIP(), []int{89, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -12205,7 +12642,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12217,7 +12654,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12230,7 +12667,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 0}
+	return file_agent_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -12257,7 +12694,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12269,7 +12706,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12282,7 +12719,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 1}
+	return file_agent_proto_rawDescGZIP(), []int{93, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -12302,7 +12739,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12314,7 +12751,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12327,7 +12764,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 2}
+	return file_agent_proto_rawDescGZIP(), []int{93, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -12354,7 +12791,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12366,7 +12803,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12379,7 +12816,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 3}
+	return file_agent_proto_rawDescGZIP(), []int{93, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -12410,7 +12847,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12422,7 +12859,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12435,7 +12872,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 4}
+	return file_agent_proto_rawDescGZIP(), []int{93, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -12486,7 +12923,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12498,7 +12935,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12511,7 +12948,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 5}
+	return file_agent_proto_rawDescGZIP(), []int{93, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -12555,7 +12992,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12567,7 +13004,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12580,7 +13017,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 6}
+	return file_agent_proto_rawDescGZIP(), []int{93, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -12888,15 +13325,61 @@ const file_agent_proto_rawDesc = "" +
 	"\x0ePrivateAddress\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xe6\x01\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xa0\x02\n" +
 	"\n" +
 	"NATGateway\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x126\n" +
 	"\tinterface\x18\x02 \x01(\v2\x18.mica.agent.v1.InterfaceR\tinterface\x12\x19\n" +
 	"\adeleted\x18\xaa\x01 \x01(\bR\adeleted\x12\x1b\n" +
 	"\bendpoint\x18\x9a\x03 \x01(\bR\bendpoint\x124\n" +
-	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\x12\"\n" +
-	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\"\xd0\x11\n" +
+	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\x128\n" +
+	"\n" +
+	"client_vpn\x18\xa4\b \x01(\v2\x18.mica.agent.v1.ClientVPNR\tclientVpn\x12\"\n" +
+	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\"\xe9\x04\n" +
+	"\tClientVPN\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
+	"\bprotocol\x18\x03 \x01(\tR\bprotocol\x12\x12\n" +
+	"\x04port\x18\x04 \x01(\x05R\x04port\x12\x18\n" +
+	"\aclients\x18\x05 \x01(\tR\aclients\x12\x16\n" +
+	"\x06routes\x18\x06 \x03(\tR\x06routes\x12\x1e\n" +
+	"\n" +
+	"authorized\x18\a \x03(\tR\n" +
+	"authorized\x12!\n" +
+	"\fsplit_tunnel\x18\b \x01(\bR\vsplitTunnel\x12\x1f\n" +
+	"\vdns_servers\x18\t \x03(\tR\n" +
+	"dnsServers\x12 \n" +
+	"\vcertificate\x18\n" +
+	" \x01(\fR\vcertificate\x12\x10\n" +
+	"\x03key\x18\v \x01(\fR\x03key\x12-\n" +
+	"\x12client_authorities\x18\f \x01(\fR\x11clientAuthorities\x12 \n" +
+	"\vrevocations\x18\r \x01(\fR\vrevocations\x12'\n" +
+	"\x0fsession_seconds\x18\x0e \x01(\x05R\x0esessionSeconds\x122\n" +
+	"\x15disconnect_on_timeout\x18\x0f \x01(\bR\x13disconnectOnTimeout\x12\x16\n" +
+	"\x06banner\x18\x10 \x01(\tR\x06banner\x12'\n" +
+	"\x0flog_connections\x18\x11 \x01(\bR\x0elogConnections\x12\x18\n" +
+	"\aaccount\x18\x12 \x01(\tR\aaccount\x12\x16\n" +
+	"\x06region\x18\x13 \x01(\tR\x06region\x12\x17\n" +
+	"\azone_id\x18\x14 \x01(\tR\x06zoneId\"Q\n" +
+	"\x0eVPNConnections\x12!\n" +
+	"\finterface_id\x18\x01 \x01(\tR\vinterfaceId\x12\x1c\n" +
+	"\tterminate\x18\x02 \x03(\tR\tterminate\"S\n" +
+	"\x11VPNConnectionList\x12>\n" +
+	"\vconnections\x18\x01 \x03(\v2\x1c.mica.agent.v1.VPNConnectionR\vconnections\"\xcc\x02\n" +
+	"\rVPNConnection\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1f\n" +
+	"\vcommon_name\x18\x02 \x01(\tR\n" +
+	"commonName\x12\x1b\n" +
+	"\tclient_ip\x18\x03 \x01(\tR\bclientIp\x12\x16\n" +
+	"\x06device\x18\x04 \x01(\tR\x06device\x12)\n" +
+	"\x10established_unix\x18\x05 \x01(\x03R\x0festablishedUnix\x12!\n" +
+	"\fupdated_unix\x18\x06 \x01(\x03R\vupdatedUnix\x12\x1d\n" +
+	"\n" +
+	"ended_unix\x18\a \x01(\x03R\tendedUnix\x12#\n" +
+	"\ringress_bytes\x18\b \x01(\x03R\fingressBytes\x12!\n" +
+	"\fegress_bytes\x18\t \x01(\x03R\vegressBytes\x12 \n" +
+	"\vterminating\x18\n" +
+	" \x01(\bR\vterminating\"\xd0\x11\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -13473,8 +13956,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xef\n" +
-	"\n" +
+	"\x04GONE\x10\x03\"\xba\v\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -13496,7 +13978,8 @@ const file_agent_proto_rawDesc = "" +
 	"openScreen\x12F\n" +
 	"\x0eread_variables\x18\xae\x03 \x01(\v2\x1c.mica.agent.v1.ReadVariablesH\x00R\rreadVariables\x12=\n" +
 	"\vopen_tunnel\x18\x9a\x03 \x01(\v2\x19.mica.agent.v1.OpenTunnelH\x00R\n" +
-	"openTunnel\x12<\n" +
+	"openTunnel\x12I\n" +
+	"\x0fvpn_connections\x18\xa4\b \x01(\v2\x1d.mica.agent.v1.VPNConnectionsH\x00R\x0evpnConnections\x12<\n" +
 	"\n" +
 	"screenshot\x18\xf4\x03 \x01(\v2\x19.mica.agent.v1.ScreenshotH\x00R\n" +
 	"screenshot\x126\n" +
@@ -13782,7 +14265,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 155)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -13824,312 +14307,319 @@ var file_agent_proto_goTypes = []any{
 	(*LANStatus)(nil),                 // 37: mica.agent.v1.LANStatus
 	(*PrivateAddress)(nil),            // 38: mica.agent.v1.PrivateAddress
 	(*NATGateway)(nil),                // 39: mica.agent.v1.NATGateway
-	(*Balancer)(nil),                  // 40: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 41: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 42: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 43: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 44: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 45: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 46: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 47: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 48: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 49: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 50: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 51: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 52: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 53: mica.agent.v1.Export
-	(*Upload)(nil),                    // 54: mica.agent.v1.Upload
-	(*Line)(nil),                      // 55: mica.agent.v1.Line
-	(*VPC)(nil),                       // 56: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 57: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 58: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 59: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 60: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 61: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 62: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 63: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 64: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 65: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 66: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 67: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 68: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 69: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 70: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 71: mica.agent.v1.Route
-	(*Members)(nil),                   // 72: mica.agent.v1.Members
-	(*Remote)(nil),                    // 73: mica.agent.v1.Remote
-	(*Group)(nil),                     // 74: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 75: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 76: mica.agent.v1.Rule
-	(*Report)(nil),                    // 77: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 78: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 79: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 80: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 81: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 82: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 83: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 84: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 85: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 86: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 87: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 88: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 89: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 90: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 91: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 92: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 93: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 94: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 95: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 96: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 97: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 98: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 99: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 100: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 101: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 102: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 103: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 104: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 105: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 106: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 107: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 108: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 109: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 110: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 111: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 112: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 113: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 114: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 115: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 116: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 117: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 118: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 119: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 120: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 121: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 122: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 123: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 124: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 125: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 126: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 127: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 128: mica.agent.v1.ConnectKeysReply
-	nil,                               // 129: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 130: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 131: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 132: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 133: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 134: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 135: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 136: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 137: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 138: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 139: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 140: mica.agent.v1.Balancer.Target
-	nil,                               // 141: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 142: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 143: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 144: mica.agent.v1.NodeStatus.Health
-	nil,                               // 145: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 146: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 147: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 148: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 149: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 150: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 151: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 152: mica.agent.v1.HostLoad.Guest
-	nil,                               // 153: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 154: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 155: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 156: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 157: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 158: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 159: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 160: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 161: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 162: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*ClientVPN)(nil),                 // 40: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),            // 41: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),         // 42: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),             // 43: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),                  // 44: mica.agent.v1.Balancer
+	(*NodeStatus)(nil),                // 45: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 46: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 47: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 48: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 49: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 50: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 51: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 52: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 53: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 54: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 55: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 56: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 57: mica.agent.v1.Export
+	(*Upload)(nil),                    // 58: mica.agent.v1.Upload
+	(*Line)(nil),                      // 59: mica.agent.v1.Line
+	(*VPC)(nil),                       // 60: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 61: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 62: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 63: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 64: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 65: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 66: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 67: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 68: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 69: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 70: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 71: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 72: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 73: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 74: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 75: mica.agent.v1.Route
+	(*Members)(nil),                   // 76: mica.agent.v1.Members
+	(*Remote)(nil),                    // 77: mica.agent.v1.Remote
+	(*Group)(nil),                     // 78: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 79: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 80: mica.agent.v1.Rule
+	(*Report)(nil),                    // 81: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 82: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 83: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 84: mica.agent.v1.HostStatus
+	(*HostDevice)(nil),                // 85: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 86: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 87: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 88: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 89: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 90: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 91: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 92: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 93: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 94: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 95: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 96: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 97: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 98: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 99: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 100: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 101: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 102: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 103: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 104: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 105: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 106: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 107: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 108: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 109: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 110: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 111: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 112: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 113: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 114: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 115: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 116: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 117: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 118: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 119: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 120: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 121: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 122: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 123: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 124: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 125: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 126: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 127: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 128: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 129: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 130: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 131: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 132: mica.agent.v1.ConnectKeysReply
+	nil,                               // 133: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 134: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 135: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 136: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 137: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 138: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 139: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 140: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 141: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 142: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 143: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 144: mica.agent.v1.Balancer.Target
+	nil,                               // 145: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 146: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 147: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 148: mica.agent.v1.NodeStatus.Health
+	nil,                               // 149: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 150: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 151: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 152: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 153: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 154: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 155: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 156: mica.agent.v1.HostLoad.Guest
+	nil,                               // 157: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 158: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 159: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 160: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 161: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 162: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 163: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 164: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 165: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 166: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	129, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	133, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	16,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	20,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	77,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	120, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	81,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	124, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	18,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	22,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	89,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	93,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	21,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	13,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	14,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	15,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	15,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	17,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	130, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	134, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	19,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	23,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	19,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	24,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	46,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	56,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	74,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	73,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	50,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	60,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	78,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	77,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	39,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	64,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	62,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	72,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	66,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	65,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	68,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	66,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	76,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	70,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	69,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	36,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	75,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	61,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	50,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	55,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	53,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	79,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	65,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	54,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	59,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	57,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	30,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	26,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	35,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	42,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	46,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
 	33,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	34,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	32,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	82,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	86,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	25,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	28,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	27,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
 	24,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	46,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	50,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 51: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
 	38,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 53: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
 	36,  // 54: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
 	35,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	40,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	131, // 57: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	133, // 58: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	138, // 59: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	132, // 60: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	143, // 61: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	145, // 62: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	44,  // 63: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	43,  // 64: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	146, // 65: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	45,  // 66: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	49,  // 67: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	49,  // 68: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	54,  // 69: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	51,  // 70: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	70,  // 71: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	63,  // 72: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	57,  // 73: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	59,  // 74: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	69,  // 75: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	60,  // 76: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	58,  // 77: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 78: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	147, // 79: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	150, // 80: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	67,  // 81: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	71,  // 82: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	76,  // 83: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	63,  // 84: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	84,  // 85: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	87,  // 86: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	83,  // 87: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	41,  // 88: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	88,  // 89: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	31,  // 90: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	78,  // 91: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	80,  // 92: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	79,  // 93: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	24,  // 94: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	46,  // 95: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	46,  // 96: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	29,  // 97: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	68,  // 98: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	37,  // 99: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	81,  // 100: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	4,   // 101: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	86,  // 102: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	85,  // 103: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 104: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 105: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 106: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	52,  // 107: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	108, // 108: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	109, // 109: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	112, // 110: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	113, // 111: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	116, // 112: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	117, // 113: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	107, // 114: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	103, // 115: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	105, // 116: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	106, // 117: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	100, // 118: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	101, // 119: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	102, // 120: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	110, // 121: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	94,  // 122: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	111, // 123: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	90,  // 124: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	91,  // 125: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	92,  // 126: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	95,  // 127: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	97,  // 128: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	99,  // 129: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	151, // 130: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	152, // 131: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	153, // 132: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	154, // 133: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	155, // 134: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	156, // 135: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	157, // 136: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	158, // 137: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	159, // 138: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	160, // 139: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	115, // 140: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	119, // 141: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	115, // 142: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	122, // 143: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	161, // 144: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	162, // 145: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	134, // 146: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	141, // 147: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	136, // 148: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	137, // 149: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	135, // 150: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	135, // 151: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	142, // 152: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	139, // 153: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	140, // 154: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	144, // 155: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	148, // 156: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	149, // 157: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	149, // 158: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	67,  // 159: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 160: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	121, // 161: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	125, // 162: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	121, // 163: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	123, // 164: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	47,  // 165: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	127, // 166: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 167: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 168: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	121, // 169: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	126, // 170: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	121, // 171: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	124, // 172: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	48,  // 173: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	128, // 174: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 175: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	168, // [168:176] is the sub-list for method output_type
-	160, // [160:168] is the sub-list for method input_type
-	160, // [160:160] is the sub-list for extension type_name
-	160, // [160:160] is the sub-list for extension extendee
-	0,   // [0:160] is the sub-list for field type_name
+	44,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	40,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	43,  // 58: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	135, // 59: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	137, // 60: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	142, // 61: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	136, // 62: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	147, // 63: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	149, // 64: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	48,  // 65: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	47,  // 66: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	150, // 67: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	49,  // 68: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	53,  // 69: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	53,  // 70: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	58,  // 71: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	55,  // 72: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	74,  // 73: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	67,  // 74: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	61,  // 75: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	63,  // 76: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	73,  // 77: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	64,  // 78: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	62,  // 79: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 80: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	151, // 81: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	154, // 82: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	71,  // 83: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	75,  // 84: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	80,  // 85: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	67,  // 86: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	88,  // 87: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	91,  // 88: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	87,  // 89: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	45,  // 90: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	92,  // 91: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	31,  // 92: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	82,  // 93: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	84,  // 94: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	83,  // 95: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	24,  // 96: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	50,  // 97: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	50,  // 98: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	29,  // 99: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	72,  // 100: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	37,  // 101: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	85,  // 102: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	4,   // 103: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	90,  // 104: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	89,  // 105: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 106: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 107: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 108: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	56,  // 109: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	112, // 110: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	113, // 111: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	116, // 112: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	117, // 113: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	120, // 114: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	121, // 115: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	111, // 116: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	107, // 117: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	109, // 118: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	110, // 119: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	104, // 120: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	105, // 121: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	106, // 122: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	114, // 123: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	98,  // 124: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	115, // 125: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	41,  // 126: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	94,  // 127: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	95,  // 128: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	96,  // 129: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	99,  // 130: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	101, // 131: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	103, // 132: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	155, // 133: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	156, // 134: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	157, // 135: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	158, // 136: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	159, // 137: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	160, // 138: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	161, // 139: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	162, // 140: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	163, // 141: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	164, // 142: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	119, // 143: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	123, // 144: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	119, // 145: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	126, // 146: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	165, // 147: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	166, // 148: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	138, // 149: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	145, // 150: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	140, // 151: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	141, // 152: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	139, // 153: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	139, // 154: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	146, // 155: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	143, // 156: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	144, // 157: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	148, // 158: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	152, // 159: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	153, // 160: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	153, // 161: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	71,  // 162: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 163: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	125, // 164: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	129, // 165: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	125, // 166: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	127, // 167: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	51,  // 168: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	131, // 169: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 170: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 171: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	125, // 172: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	130, // 173: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	125, // 174: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	128, // 175: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	52,  // 176: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	132, // 177: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 178: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	171, // [171:179] is the sub-list for method output_type
+	163, // [163:171] is the sub-list for method input_type
+	163, // [163:163] is the sub-list for extension type_name
+	163, // [163:163] is the sub-list for extension extendee
+	0,   // [0:163] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -14171,7 +14661,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[81].OneofWrappers = []any{
+	file_agent_proto_msgTypes[85].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -14188,6 +14678,7 @@ func file_agent_proto_init() {
 		(*Command_OpenScreen)(nil),
 		(*Command_ReadVariables)(nil),
 		(*Command_OpenTunnel)(nil),
+		(*Command_VpnConnections)(nil),
 		(*Command_Screenshot)(nil),
 		(*Command_Diagnose)(nil),
 		(*Command_ReadLoad)(nil),
@@ -14195,7 +14686,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[89].OneofWrappers = []any{
+	file_agent_proto_msgTypes[93].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -14211,7 +14702,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   155,
+			NumMessages:   159,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

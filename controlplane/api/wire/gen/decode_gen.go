@@ -176,6 +176,33 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "SecurityGroupId":
+			v.SecurityGroupIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.VpcId != nil, n, "VpcId")
+	d.Require(len(v.SecurityGroupIds) > 0, n, "SecurityGroupId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -232,6 +259,30 @@ func (v *AssociateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AssociateClientVpnTargetNetworkRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "AvailabilityZoneId":
+			v.AvailabilityZoneId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -442,6 +493,33 @@ func (v *AttributeValue) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AuthorizeClientVpnIngressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "TargetNetworkCidr":
+			v.TargetNetworkCidr = d.String(k)
+		case "AccessGroupId":
+			v.AccessGroupId = d.String(k)
+		case "AuthorizeAllGroups":
+			v.AuthorizeAllGroups = d.Bool(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.TargetNetworkCidr != nil, n, "TargetNetworkCidr")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -752,6 +830,19 @@ func (v *CapacityReservationTarget) DecodeQuery(d *query.Decoder, n *query.Node)
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *CertificateAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientRootCertificateChainArn":
+			v.ClientRootCertificateChainArn = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ClassicLoadBalancer) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -784,6 +875,21 @@ func (v *ClassicLoadBalancersConfig) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ClientConnectOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		case "LambdaFunctionArn":
+			v.LambdaFunctionArn = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ClientData) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -796,6 +902,95 @@ func (v *ClientData) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.UploadSize = d.Float(k)
 		case "UploadStart":
 			v.UploadStart = d.Time(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClientLoginBannerOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		case "BannerText":
+			v.BannerText = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClientRouteEnforcementOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Enforced":
+			v.Enforced = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClientVpnAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Type":
+			v.Type = d.Enum(k, valuesClientVpnAuthenticationType)
+		case "ActiveDirectory":
+			if e := new(DirectoryServiceAuthenticationRequest); d.Given(e, k) {
+				v.ActiveDirectory = e
+			}
+		case "MutualAuthentication":
+			if e := new(CertificateAuthenticationRequest); d.Given(e, k) {
+				v.MutualAuthentication = e
+			}
+		case "FederatedAuthentication":
+			if e := new(FederatedAuthenticationRequest); d.Given(e, k) {
+				v.FederatedAuthentication = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ClientVpnTrustProviderRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustProviderType":
+			v.TrustProviderType = d.Enum(k, valuesClientVpnDeviceTrustProviderType)
+		case "TenantId":
+			v.TenantId = d.String(k)
+		case "PublicSigningKeyUrl":
+			v.PublicSigningKeyUrl = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ConnectionLogOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		case "CloudwatchLogGroup":
+			v.CloudwatchLogGroup = d.String(k)
+		case "CloudwatchLogStream":
+			v.CloudwatchLogStream = d.String(k)
+		case "IncludeAuthorizationPolicyContext":
+			v.IncludeAuthorizationPolicyContext = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -1020,6 +1215,125 @@ func (v *CreateCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 	d.Require(v.InstanceType != nil, n, "InstanceType")
 	d.Require(v.InstancePlatform != nil, n, "InstancePlatform")
 	d.Require(v.InstanceCount != nil, n, "InstanceCount")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientCidrBlock":
+			v.ClientCidrBlock = d.String(k)
+		case "ServerCertificateArn":
+			v.ServerCertificateArn = d.String(k)
+		case "Authentication":
+			v.AuthenticationOptions = []*ClientVpnAuthenticationRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(ClientVpnAuthenticationRequest)
+				e.DecodeQuery(d, k)
+				v.AuthenticationOptions = append(v.AuthenticationOptions, e)
+			}
+		case "ConnectionLogOptions":
+			if e := new(ConnectionLogOptions); d.Given(e, k) {
+				v.ConnectionLogOptions = e
+			}
+		case "DnsServers":
+			v.DnsServers = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.DnsServers = append(v.DnsServers, *e)
+				}
+			}
+		case "TransportProtocol":
+			v.TransportProtocol = d.Enum(k, valuesTransportProtocol)
+		case "VpnPort":
+			v.VpnPort = d.Int(k, 32)
+		case "Description":
+			v.Description = d.Text(k)
+		case "SplitTunnel":
+			v.SplitTunnel = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		case "SecurityGroupId":
+			v.SecurityGroupIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
+				}
+			}
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "SelfServicePortal":
+			v.SelfServicePortal = d.Enum(k, valuesSelfServicePortal)
+		case "ClientConnectOptions":
+			if e := new(ClientConnectOptions); d.Given(e, k) {
+				v.ClientConnectOptions = e
+			}
+		case "SessionTimeoutHours":
+			v.SessionTimeoutHours = d.Int(k, 32)
+		case "ClientLoginBannerOptions":
+			if e := new(ClientLoginBannerOptions); d.Given(e, k) {
+				v.ClientLoginBannerOptions = e
+			}
+		case "ClientRouteEnforcementOptions":
+			if e := new(ClientRouteEnforcementOptions); d.Given(e, k) {
+				v.ClientRouteEnforcementOptions = e
+			}
+		case "DisconnectOnSessionTimeout":
+			v.DisconnectOnSessionTimeout = d.Bool(k)
+		case "EndpointIpAddressType":
+			v.EndpointIpAddressType = d.Enum(k, valuesEndpointIpAddressType)
+		case "TrafficIpAddressType":
+			v.TrafficIpAddressType = d.Enum(k, valuesTrafficIpAddressType)
+		case "TransitGatewayConfiguration":
+			if e := new(TransitGatewayConfigurationInputStructure); d.Given(e, k) {
+				v.TransitGatewayConfiguration = e
+			}
+		case "DevicePostureOptions":
+			if e := new(DevicePostureOptions); d.Given(e, k) {
+				v.DevicePostureOptions = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServerCertificateArn != nil, n, "ServerCertificateArn")
+	d.Require(len(v.AuthenticationOptions) > 0, n, "Authentication")
+	d.Require(v.ConnectionLogOptions != nil, n, "ConnectionLogOptions")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateClientVpnRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "TargetVpcSubnetId":
+			v.TargetVpcSubnetId = d.String(k)
+		case "Description":
+			v.Description = d.Text(k)
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2531,6 +2845,43 @@ func (v *CreditSpecificationRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DeleteClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteClientVpnRouteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "TargetVpcSubnetId":
+			v.TargetVpcSubnetId = d.String(k)
+		case "DestinationCidrBlock":
+			v.DestinationCidrBlock = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteCustomerGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -3324,6 +3675,157 @@ func (v *DescribeCapacityReservationsRequest) DecodeQuery(d *query.Decoder, n *q
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeClientVpnAuthorizationRulesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeClientVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeClientVpnEndpointsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ClientVpnEndpointIds = append(v.ClientVpnEndpointIds, *e)
+				}
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeClientVpnRoutesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeClientVpnTargetNetworksRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "AssociationIds":
+			v.AssociationIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AssociationIds = append(v.AssociationIds, *e)
+				}
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 1000)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -5604,6 +6106,39 @@ func (v *DetachVpnGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DevicePostureOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TrustProvider":
+			v.TrustProviders = []*ClientVpnTrustProviderRequest{}
+			for _, k := range d.Items(k, "") {
+				e := new(ClientVpnTrustProviderRequest)
+				e.DecodeQuery(d, k)
+				v.TrustProviders = append(v.TrustProviders, e)
+			}
+		case "Enabled":
+			v.Enabled = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DirectoryServiceAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DirectoryId":
+			v.DirectoryId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisableAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -5793,6 +6328,25 @@ func (v *DisassociateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DisassociateClientVpnTargetNetworkRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "AssociationId":
+			v.AssociationId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.AssociationId != nil, n, "AssociationId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisassociateIamInstanceProfileRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -5849,6 +6403,26 @@ func (v *DnsOptionsSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Default(k, "VERIFIED_DOMAINS_ONLY")
 		case "PrivateDnsSpecifiedDomain":
 			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DnsServersOptionsModifyStructure) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CustomDnsServers":
+			v.CustomDnsServers = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.CustomDnsServers = append(v.CustomDnsServers, *e)
+				}
+			}
+		case "Enabled":
+			v.Enabled = d.Bool(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6221,6 +6795,38 @@ func (v *EnclaveOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ExportClientVpnClientCertificateRevocationListRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ExportClientVpnClientConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *ExportImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6298,6 +6904,21 @@ func (v *FastLaunchSnapshotConfigurationRequest) DecodeQuery(d *query.Decoder, n
 		switch k.Name {
 		case "TargetResourceCount":
 			v.TargetResourceCount = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *FederatedAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SAMLProviderArn":
+			v.SAMLProviderArn = d.String(k)
+		case "SelfServiceSAMLProviderArn":
+			v.SelfServiceSAMLProviderArn = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -6989,6 +7610,25 @@ func (v *ImageDiskContainer) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ImportClientVpnClientCertificateRevocationListRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "CertificateRevocationList":
+			v.CertificateRevocationList = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.CertificateRevocationList != nil, n, "CertificateRevocationList")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -8503,6 +9143,73 @@ func (v *ModifyCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 		}
 	}
 	d.Require(v.CapacityReservationId != nil, n, "CapacityReservationId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "ServerCertificateArn":
+			v.ServerCertificateArn = d.String(k)
+		case "ConnectionLogOptions":
+			if e := new(ConnectionLogOptions); d.Given(e, k) {
+				v.ConnectionLogOptions = e
+			}
+		case "DnsServers":
+			if e := new(DnsServersOptionsModifyStructure); d.Given(e, k) {
+				v.DnsServers = e
+			}
+		case "VpnPort":
+			v.VpnPort = d.Int(k, 32)
+		case "Description":
+			v.Description = d.Text(k)
+		case "SplitTunnel":
+			v.SplitTunnel = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "SecurityGroupId":
+			v.SecurityGroupIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
+				}
+			}
+		case "VpcId":
+			v.VpcId = d.String(k)
+		case "SelfServicePortal":
+			v.SelfServicePortal = d.Enum(k, valuesSelfServicePortal)
+		case "ClientConnectOptions":
+			if e := new(ClientConnectOptions); d.Given(e, k) {
+				v.ClientConnectOptions = e
+			}
+		case "SessionTimeoutHours":
+			v.SessionTimeoutHours = d.Int(k, 32)
+		case "ClientLoginBannerOptions":
+			if e := new(ClientLoginBannerOptions); d.Given(e, k) {
+				v.ClientLoginBannerOptions = e
+			}
+		case "ClientRouteEnforcementOptions":
+			if e := new(ClientRouteEnforcementOptions); d.Given(e, k) {
+				v.ClientRouteEnforcementOptions = e
+			}
+		case "DisconnectOnSessionTimeout":
+			v.DisconnectOnSessionTimeout = d.Bool(k)
+		case "TransitGatewayConfiguration":
+			if e := new(TransitGatewayConfigurationInputStructure); d.Given(e, k) {
+				v.TransitGatewayConfiguration = e
+			}
+		case "DevicePostureOptions":
+			if e := new(DevicePostureOptions); d.Given(e, k) {
+				v.DevicePostureOptions = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -10624,6 +11331,29 @@ func (v *RestoreVolumeFromRecycleBinRequest) DecodeQuery(d *query.Decoder, n *qu
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *RevokeClientVpnIngressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "TargetNetworkCidr":
+			v.TargetNetworkCidr = d.String(k)
+		case "AccessGroupId":
+			v.AccessGroupId = d.String(k)
+		case "RevokeAllGroups":
+			v.RevokeAllGroups = d.Bool(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.TargetNetworkCidr != nil, n, "TargetNetworkCidr")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *RevokeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -11493,6 +12223,26 @@ func (v *TargetGroupsConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *TerminateClientVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ClientVpnEndpointId":
+			v.ClientVpnEndpointId = d.String(k)
+		case "ConnectionId":
+			v.ConnectionId = d.String(k)
+		case "Username":
+			v.Username = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -11555,6 +12305,33 @@ func (v *TrafficMirrorPortRangeRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.FromPort = d.Int(k, 32)
 		case "ToPort":
 			v.ToPort = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TransitGatewayConfigurationInputStructure) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TransitGatewayId":
+			v.TransitGatewayId = d.String(k)
+		case "AvailabilityZone":
+			v.AvailabilityZones = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZones = append(v.AvailabilityZones, *e)
+				}
+			}
+		case "AvailabilityZoneId":
+			v.AvailabilityZoneIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
+				}
+			}
 		default:
 			d.Unknown(k)
 		}
@@ -11793,6 +12570,10 @@ var valuesCapacityReservationPreference = []string{"open", "none"}
 
 var valuesCapacityReservationTenancy = []string{"default", "dedicated"}
 
+var valuesClientVpnAuthenticationType = []string{"certificate-authentication", "directory-service-authentication", "federated-authentication"}
+
+var valuesClientVpnDeviceTrustProviderType = []string{"crowdstrike", "jamf", "jumpcloud"}
+
 var valuesConnectivityType = []string{"private", "public"}
 
 var valuesCopyTagsFromSource = []string{"volume"}
@@ -11814,6 +12595,8 @@ var valuesDnsRecordIpType = []string{"ipv4", "service-defined"}
 var valuesDomainType = []string{"vpc", "standard"}
 
 var valuesEndDateType = []string{"unlimited", "limited"}
+
+var valuesEndpointIpAddressType = []string{"ipv4", "ipv6", "dual-stack"}
 
 var valuesFleetCapacityReservationUsageStrategy = []string{"use-capacity-reservations-first"}
 
@@ -11919,6 +12702,8 @@ var valuesRuleAction = []string{"allow", "deny"}
 
 var valuesSecondaryInterfaceType = []string{"secondary"}
 
+var valuesSelfServicePortal = []string{"enabled", "disabled"}
+
 var valuesShutdownBehavior = []string{"stop", "terminate"}
 
 var valuesSnapshotAttributeName = []string{"productCodes", "createVolumePermission"}
@@ -11943,6 +12728,8 @@ var valuesTpmSupportValues = []string{"v2.0"}
 
 var valuesTrafficDirection = []string{"ingress", "egress"}
 
+var valuesTrafficIpAddressType = []string{"ipv4", "ipv6", "dual-stack"}
+
 var valuesTrafficMirrorFilterRuleField = []string{"destination-port-range", "source-port-range", "protocol", "description"}
 
 var valuesTrafficMirrorNetworkService = []string{"amazon-dns"}
@@ -11952,6 +12739,8 @@ var valuesTrafficMirrorRuleAction = []string{"accept", "reject"}
 var valuesTrafficMirrorSessionField = []string{"packet-length", "description", "virtual-network-id"}
 
 var valuesTrafficType = []string{"ACCEPT", "REJECT", "ALL"}
+
+var valuesTransportProtocol = []string{"tcp", "udp"}
 
 var valuesVirtualizationType = []string{"hvm", "paravirtual"}
 
@@ -12016,6 +12805,16 @@ func (v *AllocateHostsRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -12028,6 +12827,16 @@ func (v *AssociateAddressRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AssociateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AssociateClientVpnTargetNetworkRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateClientVpnTargetNetworkRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateDhcpOptionsRequest) AsksDryRun() (asked, has bool) {
@@ -12090,6 +12899,16 @@ func (v *AttachVpnGatewayRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AttachVpnGatewayRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AuthorizeClientVpnIngressRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AuthorizeClientVpnIngressRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AuthorizeSecurityGroupEgressRequest) AsksDryRun() (asked, has bool) {
@@ -12243,6 +13062,40 @@ func (v *CreateCapacityReservationRequest) RequestTags() (out []query.Tag) {
 		}
 	}
 	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateClientVpnEndpointRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateClientVpnEndpointRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateClientVpnEndpointRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateClientVpnRouteRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateClientVpnRouteRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
@@ -13056,6 +13909,22 @@ func (v *CreateVpnGatewayRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteClientVpnEndpointRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteClientVpnEndpointRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteClientVpnRouteRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteClientVpnRouteRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteCustomerGatewayRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -13406,6 +14275,54 @@ func (v *DescribeCapacityReservationsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeCapacityReservationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeClientVpnAuthorizationRulesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeClientVpnAuthorizationRulesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeClientVpnConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeClientVpnConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeClientVpnEndpointsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeClientVpnEndpointsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeClientVpnRoutesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeClientVpnRoutesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeClientVpnTargetNetworksRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeClientVpnTargetNetworksRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -14166,6 +15083,16 @@ func (v *DisassociateAddressRequest) AsksDryRun() (asked, has bool) {
 func (v *DisassociateAddressRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisassociateClientVpnTargetNetworkRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateClientVpnTargetNetworkRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisassociateIamInstanceProfileRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -14284,6 +15211,26 @@ func (v *EnableVolumeIORequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *EnableVolumeIORequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ExportClientVpnClientCertificateRevocationListRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ExportClientVpnClientCertificateRevocationListRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ExportClientVpnClientConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ExportClientVpnClientConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ExportImageRequest) AsksDryRun() (asked, has bool) {
@@ -14458,6 +15405,16 @@ func (v *GetSubnetCidrReservationsRequest) AsksDryRun() (asked, has bool) {
 func (v *GetSubnetCidrReservationsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ImportClientVpnClientCertificateRevocationListRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ImportClientVpnClientCertificateRevocationListRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ImportImageRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -14570,6 +15527,14 @@ func (v *ModifyCapacityReservationRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ModifyCapacityReservationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyClientVpnEndpointRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyClientVpnEndpointRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyEbsDefaultKmsKeyIdRequest) AsksDryRun() (asked, has bool) {
@@ -15086,6 +16051,14 @@ func (v *RestoreVolumeFromRecycleBinRequest) Idempotency() (token *string, has b
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RevokeClientVpnIngressRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RevokeClientVpnIngressRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RevokeSecurityGroupEgressRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -15164,6 +16137,16 @@ func (v *StopInstancesRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *StopInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *TerminateClientVpnConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TerminateClientVpnConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *TerminateInstancesRequest) AsksDryRun() (asked, has bool) {

@@ -369,6 +369,21 @@ func (v *ApplicationStatusSummary) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ApplySecurityGroupsToClientVpnTargetNetworkResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.SecurityGroupIds != nil {
+		b = append(b, "<securityGroupIds>"...)
+		for _, e := range v.SecurityGroupIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</securityGroupIds>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AssignPrivateIpAddressesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -410,6 +425,20 @@ func (v *AssociateAddressResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<associationId>", v.AssociationId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AssociateClientVpnTargetNetworkResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<associationId>", v.AssociationId)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
 	return b
 }
 
@@ -456,6 +485,26 @@ func (v *AssociateVpcCidrBlockResult) AppendXML(b []byte) []byte {
 		b = append(b, "</cidrBlockAssociation>"...)
 	}
 	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AssociatedTargetNetwork) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<networkId>", v.NetworkId)
+	b = xmlenc.String(b, "<networkType>", v.NetworkType)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AssociationStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
 	return b
 }
 
@@ -520,6 +569,37 @@ func (v *AttributeValue) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<value>", v.Value)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AuthorizationRule) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.String(b, "<groupId>", v.GroupId)
+	b = xmlenc.Bool(b, "<accessAll>", v.AccessAll)
+	b = xmlenc.String(b, "<destinationCidr>", v.DestinationCidr)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AuthorizeClientVpnIngressResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
 	return b
 }
 
@@ -985,6 +1065,15 @@ func (v *CapacityReservationTargetResponse) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CertificateAuthentication) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientRootCertificateChain>", v.ClientRootCertificateChain)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CidrBlock) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1020,6 +1109,290 @@ func (v *ClassicLoadBalancersConfig) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ClientCertificateRevocationListStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientConnectResponseOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	b = xmlenc.String(b, "<lambdaFunctionArn>", v.LambdaFunctionArn)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientLoginBannerResponseOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enabled>", v.Enabled)
+	b = xmlenc.String(b, "<bannerText>", v.BannerText)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientRouteEnforcementResponseOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<enforced>", v.Enforced)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnAuthentication) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<type>", v.Type)
+	if v.ActiveDirectory != nil {
+		b = append(b, "<activeDirectory>"...)
+		b = v.ActiveDirectory.AppendXML(b)
+		b = append(b, "</activeDirectory>"...)
+	}
+	if v.MutualAuthentication != nil {
+		b = append(b, "<mutualAuthentication>"...)
+		b = v.MutualAuthentication.AppendXML(b)
+		b = append(b, "</mutualAuthentication>"...)
+	}
+	if v.FederatedAuthentication != nil {
+		b = append(b, "<federatedAuthentication>"...)
+		b = v.FederatedAuthentication.AppendXML(b)
+		b = append(b, "</federatedAuthentication>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnAuthorizationRuleStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnConnection) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	b = xmlenc.String(b, "<timestamp>", v.Timestamp)
+	b = xmlenc.String(b, "<connectionId>", v.ConnectionId)
+	b = xmlenc.String(b, "<username>", v.Username)
+	b = xmlenc.String(b, "<connectionEstablishedTime>", v.ConnectionEstablishedTime)
+	b = xmlenc.String(b, "<ingressBytes>", v.IngressBytes)
+	b = xmlenc.String(b, "<egressBytes>", v.EgressBytes)
+	b = xmlenc.String(b, "<ingressPackets>", v.IngressPackets)
+	b = xmlenc.String(b, "<egressPackets>", v.EgressPackets)
+	b = xmlenc.String(b, "<clientIp>", v.ClientIp)
+	b = xmlenc.String(b, "<clientIpv6Address>", v.ClientIpv6Address)
+	b = xmlenc.String(b, "<commonName>", v.CommonName)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	b = xmlenc.String(b, "<connectionEndTime>", v.ConnectionEndTime)
+	if v.PostureComplianceStatuses != nil {
+		b = append(b, "<postureComplianceStatusSet>"...)
+		for _, e := range v.PostureComplianceStatuses {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</postureComplianceStatusSet>"...)
+	}
+	b = xmlenc.String(b, "<authorizationPolicyLastEvaluatedTime>", v.AuthorizationPolicyLastEvaluatedTime)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnConnectionStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnEndpoint) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	b = xmlenc.String(b, "<creationTime>", v.CreationTime)
+	b = xmlenc.String(b, "<deletionTime>", v.DeletionTime)
+	b = xmlenc.String(b, "<dnsName>", v.DnsName)
+	b = xmlenc.String(b, "<clientCidrBlock>", v.ClientCidrBlock)
+	if v.DnsServers != nil {
+		b = append(b, "<dnsServer>"...)
+		for _, e := range v.DnsServers {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</dnsServer>"...)
+	}
+	b = xmlenc.Bool(b, "<splitTunnel>", v.SplitTunnel)
+	b = xmlenc.String(b, "<vpnProtocol>", v.VpnProtocol)
+	b = xmlenc.String(b, "<transportProtocol>", v.TransportProtocol)
+	b = xmlenc.Int(b, "<vpnPort>", v.VpnPort)
+	if v.AssociatedTargetNetworks != nil {
+		b = append(b, "<associatedTargetNetwork>"...)
+		for _, e := range v.AssociatedTargetNetworks {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</associatedTargetNetwork>"...)
+	}
+	b = xmlenc.String(b, "<serverCertificateArn>", v.ServerCertificateArn)
+	if v.AuthenticationOptions != nil {
+		b = append(b, "<authenticationOptions>"...)
+		for _, e := range v.AuthenticationOptions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</authenticationOptions>"...)
+	}
+	if v.ConnectionLogOptions != nil {
+		b = append(b, "<connectionLogOptions>"...)
+		b = v.ConnectionLogOptions.AppendXML(b)
+		b = append(b, "</connectionLogOptions>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	if v.SecurityGroupIds != nil {
+		b = append(b, "<securityGroupIdSet>"...)
+		for _, e := range v.SecurityGroupIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</securityGroupIdSet>"...)
+	}
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<selfServicePortalUrl>", v.SelfServicePortalUrl)
+	if v.ClientConnectOptions != nil {
+		b = append(b, "<clientConnectOptions>"...)
+		b = v.ClientConnectOptions.AppendXML(b)
+		b = append(b, "</clientConnectOptions>"...)
+	}
+	b = xmlenc.Int(b, "<sessionTimeoutHours>", v.SessionTimeoutHours)
+	if v.ClientLoginBannerOptions != nil {
+		b = append(b, "<clientLoginBannerOptions>"...)
+		b = v.ClientLoginBannerOptions.AppendXML(b)
+		b = append(b, "</clientLoginBannerOptions>"...)
+	}
+	if v.ClientRouteEnforcementOptions != nil {
+		b = append(b, "<clientRouteEnforcementOptions>"...)
+		b = v.ClientRouteEnforcementOptions.AppendXML(b)
+		b = append(b, "</clientRouteEnforcementOptions>"...)
+	}
+	b = xmlenc.Bool(b, "<disconnectOnSessionTimeout>", v.DisconnectOnSessionTimeout)
+	b = xmlenc.String(b, "<endpointIpAddressType>", v.EndpointIpAddressType)
+	b = xmlenc.String(b, "<trafficIpAddressType>", v.TrafficIpAddressType)
+	if v.TransitGatewayConfiguration != nil {
+		b = append(b, "<transitGatewayConfiguration>"...)
+		b = v.TransitGatewayConfiguration.AppendXML(b)
+		b = append(b, "</transitGatewayConfiguration>"...)
+	}
+	if v.DevicePostureOptions != nil {
+		b = append(b, "<devicePostureOptions>"...)
+		b = v.DevicePostureOptions.AppendXML(b)
+		b = append(b, "</devicePostureOptions>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnEndpointAttributeStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnEndpointStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnRoute) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	b = xmlenc.String(b, "<destinationCidr>", v.DestinationCidr)
+	b = xmlenc.String(b, "<targetSubnet>", v.TargetSubnet)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<origin>", v.Origin)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	b = xmlenc.String(b, "<description>", v.Description)
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnRouteStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<code>", v.Code)
+	b = xmlenc.String(b, "<message>", v.Message)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ClientVpnTrustProvider) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<trustProviderType>", v.TrustProviderType)
+	b = xmlenc.String(b, "<tenantId>", v.TenantId)
+	b = xmlenc.String(b, "<publicSigningKeyUrl>", v.PublicSigningKeyUrl)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CloudWatchLogOptions) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -1030,6 +1403,18 @@ func (v *CloudWatchLogOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.Bool(b, "<bgpLogEnabled>", v.BgpLogEnabled)
 	b = xmlenc.String(b, "<bgpLogGroupArn>", v.BgpLogGroupArn)
 	b = xmlenc.String(b, "<bgpLogOutputFormat>", v.BgpLogOutputFormat)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ConnectionLogResponseOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<Enabled>", v.Enabled)
+	b = xmlenc.String(b, "<CloudwatchLogGroup>", v.CloudwatchLogGroup)
+	b = xmlenc.String(b, "<CloudwatchLogStream>", v.CloudwatchLogStream)
+	b = xmlenc.Bool(b, "<IncludeAuthorizationPolicyContext>", v.IncludeAuthorizationPolicyContext)
 	return b
 }
 
@@ -1142,6 +1527,34 @@ func (v *CreateCapacityReservationResult) AppendXML(b []byte) []byte {
 		b = append(b, "<capacityReservation>"...)
 		b = v.CapacityReservation.AppendXML(b)
 		b = append(b, "</capacityReservation>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateClientVpnEndpointResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	b = xmlenc.String(b, "<dnsName>", v.DnsName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *CreateClientVpnRouteResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
 	}
 	return b
 }
@@ -1744,6 +2157,32 @@ func (v *DefaultConnectionTrackingConfiguration) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DeleteClientVpnEndpointResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteClientVpnRouteResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DeleteEgressOnlyInternetGatewayResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2178,6 +2617,96 @@ func (v *DescribeCapacityReservationsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</capacityReservationSet>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeClientVpnAuthorizationRulesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AuthorizationRules != nil {
+		b = append(b, "<authorizationRule>"...)
+		for _, e := range v.AuthorizationRules {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</authorizationRule>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeClientVpnConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Connections != nil {
+		b = append(b, "<connections>"...)
+		for _, e := range v.Connections {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</connections>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeClientVpnEndpointsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ClientVpnEndpoints != nil {
+		b = append(b, "<clientVpnEndpoint>"...)
+		for _, e := range v.ClientVpnEndpoints {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</clientVpnEndpoint>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeClientVpnRoutesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Routes != nil {
+		b = append(b, "<routes>"...)
+		for _, e := range v.Routes {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</routes>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeClientVpnTargetNetworksResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ClientVpnTargetNetworks != nil {
+		b = append(b, "<clientVpnTargetNetworks>"...)
+		for _, e := range v.ClientVpnTargetNetworks {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</clientVpnTargetNetworks>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -3552,6 +4081,23 @@ func (v *DestinationOptionsResponse) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DevicePostureResponseOptions) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.TrustProviders != nil {
+		b = append(b, "<trustProviderSet>"...)
+		for _, e := range v.TrustProviders {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</trustProviderSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DhcpConfiguration) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -3594,6 +4140,15 @@ func (v *DhcpOptions) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</dhcpConfigurationSet>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DirectoryServiceAuthentication) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<directoryId>", v.DirectoryId)
 	return b
 }
 
@@ -3771,6 +4326,20 @@ func (v *DisableSnapshotBlockPublicAccessResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DisassociateClientVpnTargetNetworkResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<associationId>", v.AssociationId)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
 	return b
 }
 
@@ -4569,6 +5138,29 @@ func (v *Explanation) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ExportClientVpnClientCertificateRevocationListResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<certificateRevocationList>", v.CertificateRevocationList)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ExportClientVpnClientConfigurationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientConfiguration>", v.ClientConfiguration)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ExportImageResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4653,6 +5245,16 @@ func (v *FastLaunchSnapshotConfigurationResponse) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.Int(b, "<targetResourceCount>", v.TargetResourceCount)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *FederatedAuthentication) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<samlProviderArn>", v.SamlProviderArn)
+	b = xmlenc.String(b, "<selfServiceSamlProviderArn>", v.SelfServiceSamlProviderArn)
 	return b
 }
 
@@ -5750,6 +6352,15 @@ func (v *ImageWatermarkFilterResponse) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<sourceImageRegion>", v.SourceImageRegion)
 	b = xmlenc.Int(b, "<maximumDaysSinceSourceImageCreated>", v.MaximumDaysSinceSourceImageCreated)
 	b = xmlenc.Int(b, "<maximumDaysSinceWatermarkCreated>", v.MaximumDaysSinceWatermarkCreated)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ImportClientVpnClientCertificateRevocationListResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
 	return b
 }
 
@@ -8224,6 +8835,15 @@ func (v *ModifyCapacityReservationResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ModifyClientVpnEndpointResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ModifyEbsDefaultKmsKeyIdResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10189,6 +10809,19 @@ func (v *RestoreVolumeFromRecycleBinResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *RevokeClientVpnIngressResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *RevokeSecurityGroupEgressResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -11459,6 +12092,82 @@ func (v *TargetGroupsConfig) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *TargetNetwork) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<associationId>", v.AssociationId)
+	b = xmlenc.String(b, "<vpcId>", v.VpcId)
+	b = xmlenc.String(b, "<targetNetworkId>", v.TargetNetworkId)
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	if v.Status != nil {
+		b = append(b, "<status>"...)
+		b = v.Status.AppendXML(b)
+		b = append(b, "</status>"...)
+	}
+	if v.SecurityGroups != nil {
+		b = append(b, "<securityGroups>"...)
+		for _, e := range v.SecurityGroups {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</securityGroups>"...)
+	}
+	if v.AvailabilityZones != nil {
+		b = append(b, "<availabilityZoneSet>"...)
+		for _, e := range v.AvailabilityZones {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneSet>"...)
+	}
+	if v.AvailabilityZoneIds != nil {
+		b = append(b, "<availabilityZoneIdSet>"...)
+		for _, e := range v.AvailabilityZoneIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneIdSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TerminateClientVpnConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<clientVpnEndpointId>", v.ClientVpnEndpointId)
+	b = xmlenc.String(b, "<username>", v.Username)
+	if v.ConnectionStatuses != nil {
+		b = append(b, "<connectionStatuses>"...)
+		for _, e := range v.ConnectionStatuses {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</connectionStatuses>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TerminateConnectionStatus) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<connectionId>", v.ConnectionId)
+	if v.PreviousStatus != nil {
+		b = append(b, "<previousStatus>"...)
+		b = v.PreviousStatus.AppendXML(b)
+		b = append(b, "</previousStatus>"...)
+	}
+	if v.CurrentStatus != nil {
+		b = append(b, "<currentStatus>"...)
+		b = v.CurrentStatus.AppendXML(b)
+		b = append(b, "</currentStatus>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *TerminateInstancesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -11622,6 +12331,30 @@ func (v *TrafficMirrorTarget) AppendXML(b []byte) []byte {
 		b = append(b, "</tagSet>"...)
 	}
 	b = xmlenc.String(b, "<gatewayLoadBalancerEndpointId>", v.GatewayLoadBalancerEndpointId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *TransitGatewayConfigurationDescribeEndpointStructure) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<transitGatewayId>", v.TransitGatewayId)
+	b = xmlenc.String(b, "<transitGatewayAttachmentId>", v.TransitGatewayAttachmentId)
+	if v.AvailabilityZones != nil {
+		b = append(b, "<availabilityZoneSet>"...)
+		for _, e := range v.AvailabilityZones {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneSet>"...)
+	}
+	if v.AvailabilityZoneIds != nil {
+		b = append(b, "<availabilityZoneIdSet>"...)
+		for _, e := range v.AvailabilityZoneIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneIdSet>"...)
+	}
 	return b
 }
 

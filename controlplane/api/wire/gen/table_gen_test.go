@@ -845,6 +845,63 @@ var table = wiretest.Table{
 	"DeleteInstanceConnectEndpoint": func() (query.Decodable, protocol.Output) {
 		return new(gen.DeleteInstanceConnectEndpointRequest), new(gen.DeleteInstanceConnectEndpointResult)
 	},
+	"CreateClientVpnEndpoint": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateClientVpnEndpointRequest), new(gen.CreateClientVpnEndpointResult)
+	},
+	"DescribeClientVpnEndpoints": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeClientVpnEndpointsRequest), new(gen.DescribeClientVpnEndpointsResult)
+	},
+	"ModifyClientVpnEndpoint": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyClientVpnEndpointRequest), new(gen.ModifyClientVpnEndpointResult)
+	},
+	"DeleteClientVpnEndpoint": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteClientVpnEndpointRequest), new(gen.DeleteClientVpnEndpointResult)
+	},
+	"AssociateClientVpnTargetNetwork": func() (query.Decodable, protocol.Output) {
+		return new(gen.AssociateClientVpnTargetNetworkRequest), new(gen.AssociateClientVpnTargetNetworkResult)
+	},
+	"DescribeClientVpnTargetNetworks": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeClientVpnTargetNetworksRequest), new(gen.DescribeClientVpnTargetNetworksResult)
+	},
+	"DisassociateClientVpnTargetNetwork": func() (query.Decodable, protocol.Output) {
+		return new(gen.DisassociateClientVpnTargetNetworkRequest), new(gen.DisassociateClientVpnTargetNetworkResult)
+	},
+	"ApplySecurityGroupsToClientVpnTargetNetwork": func() (query.Decodable, protocol.Output) {
+		return new(gen.ApplySecurityGroupsToClientVpnTargetNetworkRequest), new(gen.ApplySecurityGroupsToClientVpnTargetNetworkResult)
+	},
+	"AuthorizeClientVpnIngress": func() (query.Decodable, protocol.Output) {
+		return new(gen.AuthorizeClientVpnIngressRequest), new(gen.AuthorizeClientVpnIngressResult)
+	},
+	"DescribeClientVpnAuthorizationRules": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeClientVpnAuthorizationRulesRequest), new(gen.DescribeClientVpnAuthorizationRulesResult)
+	},
+	"RevokeClientVpnIngress": func() (query.Decodable, protocol.Output) {
+		return new(gen.RevokeClientVpnIngressRequest), new(gen.RevokeClientVpnIngressResult)
+	},
+	"CreateClientVpnRoute": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateClientVpnRouteRequest), new(gen.CreateClientVpnRouteResult)
+	},
+	"DescribeClientVpnRoutes": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeClientVpnRoutesRequest), new(gen.DescribeClientVpnRoutesResult)
+	},
+	"DeleteClientVpnRoute": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteClientVpnRouteRequest), new(gen.DeleteClientVpnRouteResult)
+	},
+	"DescribeClientVpnConnections": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeClientVpnConnectionsRequest), new(gen.DescribeClientVpnConnectionsResult)
+	},
+	"TerminateClientVpnConnections": func() (query.Decodable, protocol.Output) {
+		return new(gen.TerminateClientVpnConnectionsRequest), new(gen.TerminateClientVpnConnectionsResult)
+	},
+	"ExportClientVpnClientConfiguration": func() (query.Decodable, protocol.Output) {
+		return new(gen.ExportClientVpnClientConfigurationRequest), new(gen.ExportClientVpnClientConfigurationResult)
+	},
+	"ImportClientVpnClientCertificateRevocationList": func() (query.Decodable, protocol.Output) {
+		return new(gen.ImportClientVpnClientCertificateRevocationListRequest), new(gen.ImportClientVpnClientCertificateRevocationListResult)
+	},
+	"ExportClientVpnClientCertificateRevocationList": func() (query.Decodable, protocol.Output) {
+		return new(gen.ExportClientVpnClientCertificateRevocationListRequest), new(gen.ExportClientVpnClientCertificateRevocationListResult)
+	},
 	"CreateSubnetCidrReservation": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateSubnetCidrReservationRequest), new(gen.CreateSubnetCidrReservationResult)
 	},

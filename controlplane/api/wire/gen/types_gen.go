@@ -229,6 +229,19 @@ type ApplicationStatusSummary struct {
 	ImpairedSince *time.Time `xml:"impairedSince"`
 }
 
+// ApplySecurityGroupsToClientVpnTargetNetworkRequest is the structure of that name in the model.
+type ApplySecurityGroupsToClientVpnTargetNetworkRequest struct {
+	ClientVpnEndpointId *string
+	VpcId               *string
+	SecurityGroupIds    []string
+	DryRun              *bool
+}
+
+// ApplySecurityGroupsToClientVpnTargetNetworkResult is the structure of that name in the model.
+type ApplySecurityGroupsToClientVpnTargetNetworkResult struct {
+	SecurityGroupIds []string `xml:"securityGroupIds>item"`
+}
+
 // AssignPrivateIpAddressesRequest is the structure of that name in the model.
 type AssignPrivateIpAddressesRequest struct {
 	Ipv4Prefixes                   []string
@@ -265,6 +278,22 @@ type AssociateAddressRequest struct {
 // AssociateAddressResult is the structure of that name in the model.
 type AssociateAddressResult struct {
 	AssociationId *string `xml:"associationId"`
+}
+
+// AssociateClientVpnTargetNetworkRequest is the structure of that name in the model.
+type AssociateClientVpnTargetNetworkRequest struct {
+	ClientVpnEndpointId *string
+	SubnetId            *string
+	ClientToken         *string
+	DryRun              *bool
+	AvailabilityZone    *string
+	AvailabilityZoneId  *string
+}
+
+// AssociateClientVpnTargetNetworkResult is the structure of that name in the model.
+type AssociateClientVpnTargetNetworkResult struct {
+	AssociationId *string            `xml:"associationId"`
+	Status        *AssociationStatus `xml:"status"`
 }
 
 // AssociateDhcpOptionsRequest is the structure of that name in the model.
@@ -318,6 +347,18 @@ type AssociateVpcCidrBlockResult struct {
 	Ipv6CidrBlockAssociation *VpcIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociation"`
 	CidrBlockAssociation     *VpcCidrBlockAssociation     `xml:"cidrBlockAssociation"`
 	VpcId                    *string                      `xml:"vpcId"`
+}
+
+// AssociatedTargetNetwork is the structure of that name in the model.
+type AssociatedTargetNetwork struct {
+	NetworkId   *string `xml:"networkId"`
+	NetworkType *string `xml:"networkType"`
+}
+
+// AssociationStatus is the structure of that name in the model.
+type AssociationStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
 }
 
 // AttachInternetGatewayRequest is the structure of that name in the model.
@@ -382,6 +423,32 @@ type AttributeBooleanValue struct {
 // AttributeValue is the structure of that name in the model.
 type AttributeValue struct {
 	Value *string `xml:"value"`
+}
+
+// AuthorizationRule is the structure of that name in the model.
+type AuthorizationRule struct {
+	ClientVpnEndpointId *string                           `xml:"clientVpnEndpointId"`
+	Description         *string                           `xml:"description"`
+	GroupId             *string                           `xml:"groupId"`
+	AccessAll           *bool                             `xml:"accessAll"`
+	DestinationCidr     *string                           `xml:"destinationCidr"`
+	Status              *ClientVpnAuthorizationRuleStatus `xml:"status"`
+}
+
+// AuthorizeClientVpnIngressRequest is the structure of that name in the model.
+type AuthorizeClientVpnIngressRequest struct {
+	ClientVpnEndpointId *string
+	TargetNetworkCidr   *string
+	AccessGroupId       *string
+	AuthorizeAllGroups  *bool
+	Description         *string
+	ClientToken         *string
+	DryRun              *bool
+}
+
+// AuthorizeClientVpnIngressResult is the structure of that name in the model.
+type AuthorizeClientVpnIngressResult struct {
+	Status *ClientVpnAuthorizationRuleStatus `xml:"status"`
 }
 
 // AuthorizeSecurityGroupEgressRequest is the structure of that name in the model.
@@ -689,6 +756,16 @@ type CapacityReservationTargetResponse struct {
 	CapacityReservationResourceGroupArn *string `xml:"capacityReservationResourceGroupArn"`
 }
 
+// CertificateAuthentication is the structure of that name in the model.
+type CertificateAuthentication struct {
+	ClientRootCertificateChain *string `xml:"clientRootCertificateChain"`
+}
+
+// CertificateAuthenticationRequest is the structure of that name in the model.
+type CertificateAuthenticationRequest struct {
+	ClientRootCertificateChainArn *string
+}
+
 // CidrBlock is the structure of that name in the model.
 type CidrBlock struct {
 	CidrBlock *string `xml:"cidrBlock"`
@@ -704,12 +781,178 @@ type ClassicLoadBalancersConfig struct {
 	ClassicLoadBalancers []*ClassicLoadBalancer `xml:"classicLoadBalancers>item"`
 }
 
+// ClientCertificateRevocationListStatus is the structure of that name in the model.
+type ClientCertificateRevocationListStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientConnectOptions is the structure of that name in the model.
+type ClientConnectOptions struct {
+	Enabled           *bool
+	LambdaFunctionArn *string
+}
+
+// ClientConnectResponseOptions is the structure of that name in the model.
+type ClientConnectResponseOptions struct {
+	Enabled           *bool                             `xml:"enabled"`
+	LambdaFunctionArn *string                           `xml:"lambdaFunctionArn"`
+	Status            *ClientVpnEndpointAttributeStatus `xml:"status"`
+}
+
 // ClientData is the structure of that name in the model.
 type ClientData struct {
 	Comment     *string
 	UploadEnd   *time.Time
 	UploadSize  *float64
 	UploadStart *time.Time
+}
+
+// ClientLoginBannerOptions is the structure of that name in the model.
+type ClientLoginBannerOptions struct {
+	Enabled    *bool
+	BannerText *string
+}
+
+// ClientLoginBannerResponseOptions is the structure of that name in the model.
+type ClientLoginBannerResponseOptions struct {
+	Enabled    *bool   `xml:"enabled"`
+	BannerText *string `xml:"bannerText"`
+}
+
+// ClientRouteEnforcementOptions is the structure of that name in the model.
+type ClientRouteEnforcementOptions struct {
+	Enforced *bool
+}
+
+// ClientRouteEnforcementResponseOptions is the structure of that name in the model.
+type ClientRouteEnforcementResponseOptions struct {
+	Enforced *bool `xml:"enforced"`
+}
+
+// ClientVpnAuthentication is the structure of that name in the model.
+type ClientVpnAuthentication struct {
+	Type                    *string                         `xml:"type"`
+	ActiveDirectory         *DirectoryServiceAuthentication `xml:"activeDirectory"`
+	MutualAuthentication    *CertificateAuthentication      `xml:"mutualAuthentication"`
+	FederatedAuthentication *FederatedAuthentication        `xml:"federatedAuthentication"`
+}
+
+// ClientVpnAuthenticationRequest is the structure of that name in the model.
+type ClientVpnAuthenticationRequest struct {
+	Type                    *string
+	ActiveDirectory         *DirectoryServiceAuthenticationRequest
+	MutualAuthentication    *CertificateAuthenticationRequest
+	FederatedAuthentication *FederatedAuthenticationRequest
+}
+
+// ClientVpnAuthorizationRuleStatus is the structure of that name in the model.
+type ClientVpnAuthorizationRuleStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientVpnConnection is the structure of that name in the model.
+type ClientVpnConnection struct {
+	ClientVpnEndpointId                  *string                    `xml:"clientVpnEndpointId"`
+	Timestamp                            *string                    `xml:"timestamp"`
+	ConnectionId                         *string                    `xml:"connectionId"`
+	Username                             *string                    `xml:"username"`
+	ConnectionEstablishedTime            *string                    `xml:"connectionEstablishedTime"`
+	IngressBytes                         *string                    `xml:"ingressBytes"`
+	EgressBytes                          *string                    `xml:"egressBytes"`
+	IngressPackets                       *string                    `xml:"ingressPackets"`
+	EgressPackets                        *string                    `xml:"egressPackets"`
+	ClientIp                             *string                    `xml:"clientIp"`
+	ClientIpv6Address                    *string                    `xml:"clientIpv6Address"`
+	CommonName                           *string                    `xml:"commonName"`
+	Status                               *ClientVpnConnectionStatus `xml:"status"`
+	ConnectionEndTime                    *string                    `xml:"connectionEndTime"`
+	PostureComplianceStatuses            []string                   `xml:"postureComplianceStatusSet>item"`
+	AuthorizationPolicyLastEvaluatedTime *string                    `xml:"authorizationPolicyLastEvaluatedTime"`
+}
+
+// ClientVpnConnectionStatus is the structure of that name in the model.
+type ClientVpnConnectionStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientVpnEndpoint is the structure of that name in the model.
+type ClientVpnEndpoint struct {
+	ClientVpnEndpointId           *string                                               `xml:"clientVpnEndpointId"`
+	Description                   *string                                               `xml:"description"`
+	Status                        *ClientVpnEndpointStatus                              `xml:"status"`
+	CreationTime                  *string                                               `xml:"creationTime"`
+	DeletionTime                  *string                                               `xml:"deletionTime"`
+	DnsName                       *string                                               `xml:"dnsName"`
+	ClientCidrBlock               *string                                               `xml:"clientCidrBlock"`
+	DnsServers                    []string                                              `xml:"dnsServer>item"`
+	SplitTunnel                   *bool                                                 `xml:"splitTunnel"`
+	VpnProtocol                   *string                                               `xml:"vpnProtocol"`
+	TransportProtocol             *string                                               `xml:"transportProtocol"`
+	VpnPort                       *int64                                                `xml:"vpnPort"`
+	AssociatedTargetNetworks      []*AssociatedTargetNetwork                            `xml:"associatedTargetNetwork>item"`
+	ServerCertificateArn          *string                                               `xml:"serverCertificateArn"`
+	AuthenticationOptions         []*ClientVpnAuthentication                            `xml:"authenticationOptions>item"`
+	ConnectionLogOptions          *ConnectionLogResponseOptions                         `xml:"connectionLogOptions"`
+	Tags                          []*Tag                                                `xml:"tagSet>item"`
+	SecurityGroupIds              []string                                              `xml:"securityGroupIdSet>item"`
+	VpcId                         *string                                               `xml:"vpcId"`
+	SelfServicePortalUrl          *string                                               `xml:"selfServicePortalUrl"`
+	ClientConnectOptions          *ClientConnectResponseOptions                         `xml:"clientConnectOptions"`
+	SessionTimeoutHours           *int64                                                `xml:"sessionTimeoutHours"`
+	ClientLoginBannerOptions      *ClientLoginBannerResponseOptions                     `xml:"clientLoginBannerOptions"`
+	ClientRouteEnforcementOptions *ClientRouteEnforcementResponseOptions                `xml:"clientRouteEnforcementOptions"`
+	DisconnectOnSessionTimeout    *bool                                                 `xml:"disconnectOnSessionTimeout"`
+	EndpointIpAddressType         *string                                               `xml:"endpointIpAddressType"`
+	TrafficIpAddressType          *string                                               `xml:"trafficIpAddressType"`
+	TransitGatewayConfiguration   *TransitGatewayConfigurationDescribeEndpointStructure `xml:"transitGatewayConfiguration"`
+	DevicePostureOptions          *DevicePostureResponseOptions                         `xml:"devicePostureOptions"`
+}
+
+// ClientVpnEndpointAttributeStatus is the structure of that name in the model.
+type ClientVpnEndpointAttributeStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientVpnEndpointStatus is the structure of that name in the model.
+type ClientVpnEndpointStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientVpnRoute is the structure of that name in the model.
+type ClientVpnRoute struct {
+	ClientVpnEndpointId        *string               `xml:"clientVpnEndpointId"`
+	DestinationCidr            *string               `xml:"destinationCidr"`
+	TargetSubnet               *string               `xml:"targetSubnet"`
+	Type                       *string               `xml:"type"`
+	Origin                     *string               `xml:"origin"`
+	Status                     *ClientVpnRouteStatus `xml:"status"`
+	Description                *string               `xml:"description"`
+	TransitGatewayAttachmentId *string               `xml:"transitGatewayAttachmentId"`
+}
+
+// ClientVpnRouteStatus is the structure of that name in the model.
+type ClientVpnRouteStatus struct {
+	Code    *string `xml:"code"`
+	Message *string `xml:"message"`
+}
+
+// ClientVpnTrustProvider is the structure of that name in the model.
+type ClientVpnTrustProvider struct {
+	TrustProviderType   *string `xml:"trustProviderType"`
+	TenantId            *string `xml:"tenantId"`
+	PublicSigningKeyUrl *string `xml:"publicSigningKeyUrl"`
+}
+
+// ClientVpnTrustProviderRequest is the structure of that name in the model.
+type ClientVpnTrustProviderRequest struct {
+	TrustProviderType   *string
+	TenantId            *string
+	PublicSigningKeyUrl *string
 }
 
 // CloudWatchLogOptions is the structure of that name in the model.
@@ -720,6 +963,22 @@ type CloudWatchLogOptions struct {
 	BgpLogEnabled      *bool   `xml:"bgpLogEnabled"`
 	BgpLogGroupArn     *string `xml:"bgpLogGroupArn"`
 	BgpLogOutputFormat *string `xml:"bgpLogOutputFormat"`
+}
+
+// ConnectionLogOptions is the structure of that name in the model.
+type ConnectionLogOptions struct {
+	Enabled                           *bool
+	CloudwatchLogGroup                *string
+	CloudwatchLogStream               *string
+	IncludeAuthorizationPolicyContext *bool
+}
+
+// ConnectionLogResponseOptions is the structure of that name in the model.
+type ConnectionLogResponseOptions struct {
+	Enabled                           *bool   `xml:"Enabled"`
+	CloudwatchLogGroup                *string `xml:"CloudwatchLogGroup"`
+	CloudwatchLogStream               *string `xml:"CloudwatchLogStream"`
+	IncludeAuthorizationPolicyContext *bool   `xml:"IncludeAuthorizationPolicyContext"`
 }
 
 // ConnectionTrackingConfiguration is the structure of that name in the model.
@@ -839,6 +1098,56 @@ type CreateCapacityReservationRequest struct {
 // CreateCapacityReservationResult is the structure of that name in the model.
 type CreateCapacityReservationResult struct {
 	CapacityReservation *CapacityReservation `xml:"capacityReservation"`
+}
+
+// CreateClientVpnEndpointRequest is the structure of that name in the model.
+type CreateClientVpnEndpointRequest struct {
+	ClientCidrBlock               *string
+	ServerCertificateArn          *string
+	AuthenticationOptions         []*ClientVpnAuthenticationRequest
+	ConnectionLogOptions          *ConnectionLogOptions
+	DnsServers                    []string
+	TransportProtocol             *string
+	VpnPort                       *int64
+	Description                   *string
+	SplitTunnel                   *bool
+	DryRun                        *bool
+	ClientToken                   *string
+	TagSpecifications             []*TagSpecification
+	SecurityGroupIds              []string
+	VpcId                         *string
+	SelfServicePortal             *string
+	ClientConnectOptions          *ClientConnectOptions
+	SessionTimeoutHours           *int64
+	ClientLoginBannerOptions      *ClientLoginBannerOptions
+	ClientRouteEnforcementOptions *ClientRouteEnforcementOptions
+	DisconnectOnSessionTimeout    *bool
+	EndpointIpAddressType         *string
+	TrafficIpAddressType          *string
+	TransitGatewayConfiguration   *TransitGatewayConfigurationInputStructure
+	DevicePostureOptions          *DevicePostureOptions
+}
+
+// CreateClientVpnEndpointResult is the structure of that name in the model.
+type CreateClientVpnEndpointResult struct {
+	ClientVpnEndpointId *string                  `xml:"clientVpnEndpointId"`
+	Status              *ClientVpnEndpointStatus `xml:"status"`
+	DnsName             *string                  `xml:"dnsName"`
+}
+
+// CreateClientVpnRouteRequest is the structure of that name in the model.
+type CreateClientVpnRouteRequest struct {
+	ClientVpnEndpointId  *string
+	DestinationCidrBlock *string
+	TargetVpcSubnetId    *string
+	Description          *string
+	ClientToken          *string
+	DryRun               *bool
+}
+
+// CreateClientVpnRouteResult is the structure of that name in the model.
+type CreateClientVpnRouteResult struct {
+	Status *ClientVpnRouteStatus `xml:"status"`
 }
 
 // CreateCustomerGatewayRequest is the structure of that name in the model.
@@ -1561,6 +1870,30 @@ type DefaultConnectionTrackingConfiguration struct {
 	DefaultUdpStreamTimeout      *int64 `xml:"defaultUdpStreamTimeout"`
 }
 
+// DeleteClientVpnEndpointRequest is the structure of that name in the model.
+type DeleteClientVpnEndpointRequest struct {
+	ClientVpnEndpointId *string
+	DryRun              *bool
+}
+
+// DeleteClientVpnEndpointResult is the structure of that name in the model.
+type DeleteClientVpnEndpointResult struct {
+	Status *ClientVpnEndpointStatus `xml:"status"`
+}
+
+// DeleteClientVpnRouteRequest is the structure of that name in the model.
+type DeleteClientVpnRouteRequest struct {
+	ClientVpnEndpointId  *string
+	TargetVpcSubnetId    *string
+	DestinationCidrBlock *string
+	DryRun               *bool
+}
+
+// DeleteClientVpnRouteResult is the structure of that name in the model.
+type DeleteClientVpnRouteResult struct {
+	Status *ClientVpnRouteStatus `xml:"status"`
+}
+
 // DeleteCustomerGatewayRequest is the structure of that name in the model.
 type DeleteCustomerGatewayRequest struct {
 	CustomerGatewayId *string
@@ -2016,6 +2349,82 @@ type DescribeCapacityReservationsRequest struct {
 type DescribeCapacityReservationsResult struct {
 	NextToken            *string                `xml:"nextToken"`
 	CapacityReservations []*CapacityReservation `xml:"capacityReservationSet>item"`
+}
+
+// DescribeClientVpnAuthorizationRulesRequest is the structure of that name in the model.
+type DescribeClientVpnAuthorizationRulesRequest struct {
+	ClientVpnEndpointId *string
+	DryRun              *bool
+	NextToken           *string
+	Filters             []*Filter
+	MaxResults          *int64
+}
+
+// DescribeClientVpnAuthorizationRulesResult is the structure of that name in the model.
+type DescribeClientVpnAuthorizationRulesResult struct {
+	AuthorizationRules []*AuthorizationRule `xml:"authorizationRule>item"`
+	NextToken          *string              `xml:"nextToken"`
+}
+
+// DescribeClientVpnConnectionsRequest is the structure of that name in the model.
+type DescribeClientVpnConnectionsRequest struct {
+	ClientVpnEndpointId *string
+	Filters             []*Filter
+	NextToken           *string
+	MaxResults          *int64
+	DryRun              *bool
+}
+
+// DescribeClientVpnConnectionsResult is the structure of that name in the model.
+type DescribeClientVpnConnectionsResult struct {
+	Connections []*ClientVpnConnection `xml:"connections>item"`
+	NextToken   *string                `xml:"nextToken"`
+}
+
+// DescribeClientVpnEndpointsRequest is the structure of that name in the model.
+type DescribeClientVpnEndpointsRequest struct {
+	ClientVpnEndpointIds []string
+	MaxResults           *int64
+	NextToken            *string
+	Filters              []*Filter
+	DryRun               *bool
+}
+
+// DescribeClientVpnEndpointsResult is the structure of that name in the model.
+type DescribeClientVpnEndpointsResult struct {
+	ClientVpnEndpoints []*ClientVpnEndpoint `xml:"clientVpnEndpoint>item"`
+	NextToken          *string              `xml:"nextToken"`
+}
+
+// DescribeClientVpnRoutesRequest is the structure of that name in the model.
+type DescribeClientVpnRoutesRequest struct {
+	ClientVpnEndpointId *string
+	Filters             []*Filter
+	MaxResults          *int64
+	NextToken           *string
+	DryRun              *bool
+}
+
+// DescribeClientVpnRoutesResult is the structure of that name in the model.
+type DescribeClientVpnRoutesResult struct {
+	Routes    []*ClientVpnRoute `xml:"routes>item"`
+	NextToken *string           `xml:"nextToken"`
+}
+
+// DescribeClientVpnTargetNetworksRequest is the structure of that name in the model.
+type DescribeClientVpnTargetNetworksRequest struct {
+	ClientVpnEndpointId *string
+	AssociationIds      []string
+	MaxResults          *int64
+	NextToken           *string
+	Filters             []*Filter
+	DryRun              *bool
+}
+
+// DescribeClientVpnTargetNetworksResult is the structure of that name in the model.
+type DescribeClientVpnTargetNetworksResult struct {
+	ClientVpnTargetNetworks []*TargetNetwork `xml:"clientVpnTargetNetworks>item"`
+	NextToken               *string          `xml:"nextToken"`
 }
 
 // DescribeCustomerGatewaysRequest is the structure of that name in the model.
@@ -3163,6 +3572,17 @@ type DetachVpnGatewayRequest struct {
 	DryRun       *bool
 }
 
+// DevicePostureOptions is the structure of that name in the model.
+type DevicePostureOptions struct {
+	TrustProviders []*ClientVpnTrustProviderRequest
+	Enabled        *bool
+}
+
+// DevicePostureResponseOptions is the structure of that name in the model.
+type DevicePostureResponseOptions struct {
+	TrustProviders []*ClientVpnTrustProvider `xml:"trustProviderSet>item"`
+}
+
 // DhcpConfiguration is the structure of that name in the model.
 type DhcpConfiguration struct {
 	Key    *string           `xml:"key"`
@@ -3175,6 +3595,16 @@ type DhcpOptions struct {
 	Tags               []*Tag               `xml:"tagSet>item"`
 	DhcpOptionsId      *string              `xml:"dhcpOptionsId"`
 	DhcpConfigurations []*DhcpConfiguration `xml:"dhcpConfigurationSet>item"`
+}
+
+// DirectoryServiceAuthentication is the structure of that name in the model.
+type DirectoryServiceAuthentication struct {
+	DirectoryId *string `xml:"directoryId"`
+}
+
+// DirectoryServiceAuthenticationRequest is the structure of that name in the model.
+type DirectoryServiceAuthenticationRequest struct {
+	DirectoryId *string
 }
 
 // DisableAllowedImagesSettingsRequest is the structure of that name in the model.
@@ -3333,6 +3763,19 @@ type DisassociateAddressRequest struct {
 	DryRun        *bool
 }
 
+// DisassociateClientVpnTargetNetworkRequest is the structure of that name in the model.
+type DisassociateClientVpnTargetNetworkRequest struct {
+	ClientVpnEndpointId *string
+	AssociationId       *string
+	DryRun              *bool
+}
+
+// DisassociateClientVpnTargetNetworkResult is the structure of that name in the model.
+type DisassociateClientVpnTargetNetworkResult struct {
+	AssociationId *string            `xml:"associationId"`
+	Status        *AssociationStatus `xml:"status"`
+}
+
 // DisassociateIamInstanceProfileRequest is the structure of that name in the model.
 type DisassociateIamInstanceProfileRequest struct {
 	AssociationId *string
@@ -3385,6 +3828,12 @@ type DnsOptions struct {
 // DnsOptionsSpecification is the structure of that name in the model.
 type DnsOptionsSpecification struct {
 	DnsRecordIpType *string
+}
+
+// DnsServersOptionsModifyStructure is the structure of that name in the model.
+type DnsServersOptionsModifyStructure struct {
+	CustomDnsServers []string
+	Enabled          *bool
 }
 
 // EbsBlockDevice is the structure of that name in the model.
@@ -3798,6 +4247,29 @@ type Explanation struct {
 	FirewallStatefulRule          *FirewallStatefulRule          `xml:"firewallStatefulRule"`
 }
 
+// ExportClientVpnClientCertificateRevocationListRequest is the structure of that name in the model.
+type ExportClientVpnClientCertificateRevocationListRequest struct {
+	ClientVpnEndpointId *string
+	DryRun              *bool
+}
+
+// ExportClientVpnClientCertificateRevocationListResult is the structure of that name in the model.
+type ExportClientVpnClientCertificateRevocationListResult struct {
+	CertificateRevocationList *string                                `xml:"certificateRevocationList"`
+	Status                    *ClientCertificateRevocationListStatus `xml:"status"`
+}
+
+// ExportClientVpnClientConfigurationRequest is the structure of that name in the model.
+type ExportClientVpnClientConfigurationRequest struct {
+	ClientVpnEndpointId *string
+	DryRun              *bool
+}
+
+// ExportClientVpnClientConfigurationResult is the structure of that name in the model.
+type ExportClientVpnClientConfigurationResult struct {
+	ClientConfiguration *string `xml:"clientConfiguration"`
+}
+
 // ExportImageRequest is the structure of that name in the model.
 type ExportImageRequest struct {
 	ClientToken       *string
@@ -3870,6 +4342,18 @@ type FastLaunchSnapshotConfigurationRequest struct {
 // FastLaunchSnapshotConfigurationResponse is the structure of that name in the model.
 type FastLaunchSnapshotConfigurationResponse struct {
 	TargetResourceCount *int64 `xml:"targetResourceCount"`
+}
+
+// FederatedAuthentication is the structure of that name in the model.
+type FederatedAuthentication struct {
+	SamlProviderArn            *string `xml:"samlProviderArn"`
+	SelfServiceSamlProviderArn *string `xml:"selfServiceSamlProviderArn"`
+}
+
+// FederatedAuthenticationRequest is the structure of that name in the model.
+type FederatedAuthenticationRequest struct {
+	SAMLProviderArn            *string
+	SelfServiceSAMLProviderArn *string
 }
 
 // Filter is the structure of that name in the model.
@@ -4545,6 +5029,18 @@ type ImageWatermarkFilterResponse struct {
 	SourceImageRegion                  *string `xml:"sourceImageRegion"`
 	MaximumDaysSinceSourceImageCreated *int64  `xml:"maximumDaysSinceSourceImageCreated"`
 	MaximumDaysSinceWatermarkCreated   *int64  `xml:"maximumDaysSinceWatermarkCreated"`
+}
+
+// ImportClientVpnClientCertificateRevocationListRequest is the structure of that name in the model.
+type ImportClientVpnClientCertificateRevocationListRequest struct {
+	ClientVpnEndpointId       *string
+	CertificateRevocationList *string
+	DryRun                    *bool
+}
+
+// ImportClientVpnClientCertificateRevocationListResult is the structure of that name in the model.
+type ImportClientVpnClientCertificateRevocationListResult struct {
+	Return *bool `xml:"return"`
 }
 
 // ImportImageLicenseConfigurationRequest is the structure of that name in the model.
@@ -5964,6 +6460,33 @@ type ModifyCapacityReservationResult struct {
 	Return            *bool                                 `xml:"return"`
 	AdjustmentStatus  *string                               `xml:"adjustmentStatus"`
 	AdjustmentDetails *CapacityReservationAdjustmentDetails `xml:"adjustmentDetails"`
+}
+
+// ModifyClientVpnEndpointRequest is the structure of that name in the model.
+type ModifyClientVpnEndpointRequest struct {
+	ClientVpnEndpointId           *string
+	ServerCertificateArn          *string
+	ConnectionLogOptions          *ConnectionLogOptions
+	DnsServers                    *DnsServersOptionsModifyStructure
+	VpnPort                       *int64
+	Description                   *string
+	SplitTunnel                   *bool
+	DryRun                        *bool
+	SecurityGroupIds              []string
+	VpcId                         *string
+	SelfServicePortal             *string
+	ClientConnectOptions          *ClientConnectOptions
+	SessionTimeoutHours           *int64
+	ClientLoginBannerOptions      *ClientLoginBannerOptions
+	ClientRouteEnforcementOptions *ClientRouteEnforcementOptions
+	DisconnectOnSessionTimeout    *bool
+	TransitGatewayConfiguration   *TransitGatewayConfigurationInputStructure
+	DevicePostureOptions          *DevicePostureOptions
+}
+
+// ModifyClientVpnEndpointResult is the structure of that name in the model.
+type ModifyClientVpnEndpointResult struct {
+	Return *bool `xml:"return"`
 }
 
 // ModifyEbsDefaultKmsKeyIdRequest is the structure of that name in the model.
@@ -7472,6 +7995,20 @@ type RestoreVolumeFromRecycleBinResult struct {
 	Return *bool `xml:"return"`
 }
 
+// RevokeClientVpnIngressRequest is the structure of that name in the model.
+type RevokeClientVpnIngressRequest struct {
+	ClientVpnEndpointId *string
+	TargetNetworkCidr   *string
+	AccessGroupId       *string
+	RevokeAllGroups     *bool
+	DryRun              *bool
+}
+
+// RevokeClientVpnIngressResult is the structure of that name in the model.
+type RevokeClientVpnIngressResult struct {
+	Status *ClientVpnAuthorizationRuleStatus `xml:"status"`
+}
+
 // RevokeSecurityGroupEgressRequest is the structure of that name in the model.
 type RevokeSecurityGroupEgressRequest struct {
 	SecurityGroupRuleIds       []string
@@ -8238,6 +8775,40 @@ type TargetGroupsConfig struct {
 	TargetGroups []*TargetGroup `xml:"targetGroups>item"`
 }
 
+// TargetNetwork is the structure of that name in the model.
+type TargetNetwork struct {
+	AssociationId       *string            `xml:"associationId"`
+	VpcId               *string            `xml:"vpcId"`
+	TargetNetworkId     *string            `xml:"targetNetworkId"`
+	ClientVpnEndpointId *string            `xml:"clientVpnEndpointId"`
+	Status              *AssociationStatus `xml:"status"`
+	SecurityGroups      []string           `xml:"securityGroups>item"`
+	AvailabilityZones   []string           `xml:"availabilityZoneSet>item"`
+	AvailabilityZoneIds []string           `xml:"availabilityZoneIdSet>item"`
+}
+
+// TerminateClientVpnConnectionsRequest is the structure of that name in the model.
+type TerminateClientVpnConnectionsRequest struct {
+	ClientVpnEndpointId *string
+	ConnectionId        *string
+	Username            *string
+	DryRun              *bool
+}
+
+// TerminateClientVpnConnectionsResult is the structure of that name in the model.
+type TerminateClientVpnConnectionsResult struct {
+	ClientVpnEndpointId *string                      `xml:"clientVpnEndpointId"`
+	Username            *string                      `xml:"username"`
+	ConnectionStatuses  []*TerminateConnectionStatus `xml:"connectionStatuses>item"`
+}
+
+// TerminateConnectionStatus is the structure of that name in the model.
+type TerminateConnectionStatus struct {
+	ConnectionId   *string                    `xml:"connectionId"`
+	PreviousStatus *ClientVpnConnectionStatus `xml:"previousStatus"`
+	CurrentStatus  *ClientVpnConnectionStatus `xml:"currentStatus"`
+}
+
 // TerminateInstancesRequest is the structure of that name in the model.
 type TerminateInstancesRequest struct {
 	InstanceIds    []string
@@ -8325,6 +8896,21 @@ type TrafficMirrorTarget struct {
 	OwnerId                       *string `xml:"ownerId"`
 	Tags                          []*Tag  `xml:"tagSet>item"`
 	GatewayLoadBalancerEndpointId *string `xml:"gatewayLoadBalancerEndpointId"`
+}
+
+// TransitGatewayConfigurationDescribeEndpointStructure is the structure of that name in the model.
+type TransitGatewayConfigurationDescribeEndpointStructure struct {
+	TransitGatewayId           *string  `xml:"transitGatewayId"`
+	TransitGatewayAttachmentId *string  `xml:"transitGatewayAttachmentId"`
+	AvailabilityZones          []string `xml:"availabilityZoneSet>item"`
+	AvailabilityZoneIds        []string `xml:"availabilityZoneIdSet>item"`
+}
+
+// TransitGatewayConfigurationInputStructure is the structure of that name in the model.
+type TransitGatewayConfigurationInputStructure struct {
+	TransitGatewayId    *string
+	AvailabilityZones   []string
+	AvailabilityZoneIds []string
 }
 
 // TransitGatewayRouteTableRoute is the structure of that name in the model.
