@@ -17,6 +17,10 @@ type Host struct {
 	// PoolLink is set where the pool is a range of a network of the host's own, to the device
 	// to it: this host answers ARP there for the addresses of its guests, who are seen with them.
 	PoolLink string
+	// PoolRouted says that the owner's routers know which host has each public address, so that guests are not masqueraded.
+	PoolRouted bool
+	// Outside6 is the way to the outside for IPv6.
+	Outside6 Outside6
 	// Address is the source address of the host's own packets to public addresses,
 	// so what a guest sees when the host connects to it. Invalid lets the kernel choose.
 	Address netip.Addr

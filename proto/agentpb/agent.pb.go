@@ -271,7 +271,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79, 0}
+	return file_agent_proto_rawDescGZIP(), []int{81, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -319,7 +319,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 type VolumeStatus_State int32
@@ -368,7 +368,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{85, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -421,7 +421,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84, 0}
+	return file_agent_proto_rawDescGZIP(), []int{86, 0}
 }
 
 type Measurements struct {
@@ -7405,13 +7405,14 @@ type HostStatus struct {
 	DiskMib         int64             `protobuf:"varint,1,opt,name=disk_mib,json=diskMib,proto3" json:"disk_mib,omitempty"`
 	FreeMib         int64             `protobuf:"varint,2,opt,name=free_mib,json=freeMib,proto3" json:"free_mib,omitempty"`
 	GrowthMib       int64             `protobuf:"varint,3,opt,name=growth_mib,json=growthMib,proto3" json:"growth_mib,omitempty"`
-	Unready         string            `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`                                          // why no boot can begin here, for people; empty: none that is known
-	Machines        []string          `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`                                        // the machine types that guests can have here; none: not known
-	Cpu             string            `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                                                  // guests that see this host's processor move to hosts with the same; empty: not known
-	Processor       *Processor        `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`                                    // missing: not known
-	Firmware        []string          `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`                                      // what guests can have here beside a BIOS: uefi
-	Encryption      *EncryptionStatus `protobuf:"bytes,1100,opt,name=encryption,proto3" json:"encryption,omitempty"`                                 // missing: the host was never asked to encrypt
-	Lans            []*LANStatus      `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`                                              // of all assigned LANs, by id
+	Unready         string            `protobuf:"bytes,4,opt,name=unready,proto3" json:"unready,omitempty"`          // why no boot can begin here, for people; empty: none that is known
+	Machines        []string          `protobuf:"bytes,5,rep,name=machines,proto3" json:"machines,omitempty"`        // the machine types that guests can have here; none: not known
+	Cpu             string            `protobuf:"bytes,6,opt,name=cpu,proto3" json:"cpu,omitempty"`                  // guests that see this host's processor move to hosts with the same; empty: not known
+	Processor       *Processor        `protobuf:"bytes,850,opt,name=processor,proto3" json:"processor,omitempty"`    // missing: not known
+	Firmware        []string          `protobuf:"bytes,100,rep,name=firmware,proto3" json:"firmware,omitempty"`      // what guests can have here beside a BIOS: uefi
+	Encryption      *EncryptionStatus `protobuf:"bytes,1100,opt,name=encryption,proto3" json:"encryption,omitempty"` // missing: the host was never asked to encrypt
+	Lans            []*LANStatus      `protobuf:"bytes,800,rep,name=lans,proto3" json:"lans,omitempty"`              // of all assigned LANs, by id
+	Edge            *EdgeStatus       `protobuf:"bytes,1030,opt,name=edge,proto3" json:"edge,omitempty"`
 	Repository      string            `protobuf:"bytes,290,opt,name=repository,proto3" json:"repository,omitempty"`                                  // the id of the repository that this host keeps snapshots in; empty: it has none
 	RepositoryPlace string            `protobuf:"bytes,291,opt,name=repository_place,json=repositoryPlace,proto3" json:"repository_place,omitempty"` // where that is, or why there is none; for people
 	Devices         []*HostDevice     `protobuf:"bytes,840,rep,name=devices,proto3" json:"devices,omitempty"`                                        // all that the host finds, those that guests have included; sorted by kind and id
@@ -7519,6 +7520,13 @@ func (x *HostStatus) GetLans() []*LANStatus {
 	return nil
 }
 
+func (x *HostStatus) GetEdge() *EdgeStatus {
+	if x != nil {
+		return x.Edge
+	}
+	return nil
+}
+
 func (x *HostStatus) GetRepository() string {
 	if x != nil {
 		return x.Repository
@@ -7538,6 +7546,159 @@ func (x *HostStatus) GetDevices() []*HostDevice {
 		return x.Devices
 	}
 	return nil
+}
+
+// EdgeStatus is about a host's connection to the networks outside the cloud.
+type EdgeStatus struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Bgp           []*BGPSession          `protobuf:"bytes,1,rep,name=bgp,proto3" json:"bgp,omitempty"`
+	BgpProblem    string                 `protobuf:"bytes,2,opt,name=bgp_problem,json=bgpProblem,proto3" json:"bgp_problem,omitempty"`            // why BIRD does not run, or does not have the current configuration
+	Ipv6Mode      string                 `protobuf:"bytes,3,opt,name=ipv6_mode,json=ipv6Mode,proto3" json:"ipv6_mode,omitempty"`                  // routed, lan or off
+	Ipv6LanPrefix string                 `protobuf:"bytes,4,opt,name=ipv6_lan_prefix,json=ipv6LanPrefix,proto3" json:"ipv6_lan_prefix,omitempty"` // in the mode lan: the uplink's current /64; empty if it has none
+	Ipv6Problem   string                 `protobuf:"bytes,5,opt,name=ipv6_problem,json=ipv6Problem,proto3" json:"ipv6_problem,omitempty"`         // why no IPv6 packet can leave
+	Ipv6Addresses []string               `protobuf:"bytes,6,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`   // the host's own, sorted; other hosts get them in Members
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EdgeStatus) Reset() {
+	*x = EdgeStatus{}
+	mi := &file_agent_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EdgeStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EdgeStatus) ProtoMessage() {}
+
+func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
+func (*EdgeStatus) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{77}
+}
+
+func (x *EdgeStatus) GetBgp() []*BGPSession {
+	if x != nil {
+		return x.Bgp
+	}
+	return nil
+}
+
+func (x *EdgeStatus) GetBgpProblem() string {
+	if x != nil {
+		return x.BgpProblem
+	}
+	return ""
+}
+
+func (x *EdgeStatus) GetIpv6Mode() string {
+	if x != nil {
+		return x.Ipv6Mode
+	}
+	return ""
+}
+
+func (x *EdgeStatus) GetIpv6LanPrefix() string {
+	if x != nil {
+		return x.Ipv6LanPrefix
+	}
+	return ""
+}
+
+func (x *EdgeStatus) GetIpv6Problem() string {
+	if x != nil {
+		return x.Ipv6Problem
+	}
+	return ""
+}
+
+func (x *EdgeStatus) GetIpv6Addresses() []string {
+	if x != nil {
+		return x.Ipv6Addresses
+	}
+	return nil
+}
+
+type BGPSession struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Peer          string                 `protobuf:"bytes,1,opt,name=peer,proto3" json:"peer,omitempty"` // its address
+	As            uint32                 `protobuf:"varint,2,opt,name=as,proto3" json:"as,omitempty"`
+	State         string                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"` // of RFC 4271, such as Active or Established
+	Error         string                 `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"` // why the last attempt or session failed
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BGPSession) Reset() {
+	*x = BGPSession{}
+	mi := &file_agent_proto_msgTypes[78]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BGPSession) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BGPSession) ProtoMessage() {}
+
+func (x *BGPSession) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[78]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
+func (*BGPSession) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{78}
+}
+
+func (x *BGPSession) GetPeer() string {
+	if x != nil {
+		return x.Peer
+	}
+	return ""
+}
+
+func (x *BGPSession) GetAs() uint32 {
+	if x != nil {
+		return x.As
+	}
+	return 0
+}
+
+func (x *BGPSession) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *BGPSession) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
 }
 
 // HostDevice is a part of a host that one guest at a time can have. No two devices of a host have the same id.
@@ -7574,7 +7735,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7586,7 +7747,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7599,7 +7760,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -7734,7 +7895,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7746,7 +7907,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7759,7 +7920,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -7795,7 +7956,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7807,7 +7968,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7820,7 +7981,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *NATStatus) GetId() string {
@@ -7864,7 +8025,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7876,7 +8037,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7889,7 +8050,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -8015,7 +8176,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8027,7 +8188,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8040,7 +8201,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -8068,7 +8229,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8080,7 +8241,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8093,7 +8254,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Step) GetName() string {
@@ -8133,7 +8294,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8145,7 +8306,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8158,7 +8319,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -8241,7 +8402,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8253,7 +8414,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8266,7 +8427,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -8410,7 +8571,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8422,7 +8583,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8435,7 +8596,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Command) GetId() uint64 {
@@ -8811,7 +8972,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8823,7 +8984,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8836,7 +8997,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -8855,7 +9016,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8867,7 +9028,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8880,7 +9041,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -8894,7 +9055,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8906,7 +9067,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8919,7 +9080,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -8942,7 +9103,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8954,7 +9115,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8967,7 +9128,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -9008,7 +9169,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9020,7 +9181,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9033,7 +9194,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -9061,7 +9222,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9073,7 +9234,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9086,7 +9247,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -9141,7 +9302,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9153,7 +9314,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9166,7 +9327,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -9206,7 +9367,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9218,7 +9379,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9231,7 +9392,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -9403,7 +9564,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9415,7 +9576,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9428,7 +9589,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -9498,7 +9659,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9510,7 +9671,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9523,7 +9684,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -9544,7 +9705,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9556,7 +9717,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9569,7 +9730,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -9592,7 +9753,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9604,7 +9765,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9617,7 +9778,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *KeepState) GetName() string {
@@ -9662,7 +9823,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9674,7 +9835,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9687,7 +9848,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -9734,7 +9895,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9746,7 +9907,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9759,7 +9920,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -9815,7 +9976,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9827,7 +9988,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9840,7 +10001,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -9876,7 +10037,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9888,7 +10049,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9901,7 +10062,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -9938,7 +10099,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9950,7 +10111,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9963,7 +10124,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -10005,7 +10166,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10017,7 +10178,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10030,7 +10191,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -10057,7 +10218,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10069,7 +10230,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10082,7 +10243,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -10109,7 +10270,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10121,7 +10282,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10134,7 +10295,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -10162,7 +10323,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10174,7 +10335,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10187,7 +10348,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -10217,7 +10378,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10229,7 +10390,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10242,7 +10403,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -10282,7 +10443,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10294,7 +10455,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10307,7 +10468,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -10334,7 +10495,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10346,7 +10507,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10359,7 +10520,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -10433,7 +10594,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10445,7 +10606,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10458,7 +10619,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -10516,7 +10677,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10528,7 +10689,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10541,7 +10702,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -10583,7 +10744,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10595,7 +10756,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10608,7 +10769,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Watch) GetName() string {
@@ -10671,7 +10832,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10683,7 +10844,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10696,7 +10857,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *EndWatch) GetName() string {
@@ -10729,7 +10890,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10741,7 +10902,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10754,7 +10915,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -10819,7 +10980,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10831,7 +10992,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10844,7 +11005,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Sighting) GetLink() string {
@@ -10887,7 +11048,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10899,7 +11060,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10912,7 +11073,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -10956,7 +11117,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10968,7 +11129,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10981,7 +11142,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -11033,7 +11194,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11045,7 +11206,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11058,7 +11219,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -11097,7 +11258,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11109,7 +11270,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11122,7 +11283,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 type TrustReply struct {
@@ -11134,7 +11295,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11146,7 +11307,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11159,7 +11320,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -11180,7 +11341,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11192,7 +11353,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11205,7 +11366,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -11237,7 +11398,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11249,7 +11410,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11262,7 +11423,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -11318,7 +11479,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11330,7 +11491,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11343,7 +11504,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -11373,7 +11534,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11385,7 +11546,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11398,7 +11559,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -11432,7 +11593,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11444,7 +11605,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11493,7 +11654,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11505,7 +11666,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11615,7 +11776,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11627,7 +11788,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11716,7 +11877,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11728,7 +11889,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11770,7 +11931,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11782,7 +11943,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11836,7 +11997,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11848,7 +12009,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11892,7 +12053,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11904,7 +12065,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11978,7 +12139,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11990,7 +12151,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12075,7 +12236,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12087,7 +12248,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12149,7 +12310,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12161,7 +12322,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12212,7 +12373,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12224,7 +12385,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12297,7 +12458,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12309,7 +12470,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12384,7 +12545,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12396,7 +12557,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12439,7 +12600,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12451,7 +12612,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12513,7 +12674,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12525,7 +12686,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12538,7 +12699,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 0}
+	return file_agent_proto_rawDescGZIP(), []int{91, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -12575,7 +12736,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12587,7 +12748,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12600,7 +12761,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 1}
+	return file_agent_proto_rawDescGZIP(), []int{91, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -12642,7 +12803,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12654,7 +12815,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12667,7 +12828,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 0}
+	return file_agent_proto_rawDescGZIP(), []int{95, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -12694,7 +12855,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12706,7 +12867,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12719,7 +12880,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 1}
+	return file_agent_proto_rawDescGZIP(), []int{95, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -12739,7 +12900,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12751,7 +12912,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12764,7 +12925,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 2}
+	return file_agent_proto_rawDescGZIP(), []int{95, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -12791,7 +12952,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12803,7 +12964,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12816,7 +12977,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 3}
+	return file_agent_proto_rawDescGZIP(), []int{95, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -12847,7 +13008,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12859,7 +13020,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12872,7 +13033,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 4}
+	return file_agent_proto_rawDescGZIP(), []int{95, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -12923,7 +13084,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12935,7 +13096,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12948,7 +13109,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 5}
+	return file_agent_proto_rawDescGZIP(), []int{95, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -12992,7 +13153,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13004,7 +13165,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13017,7 +13178,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 6}
+	return file_agent_proto_rawDescGZIP(), []int{95, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -13837,7 +13998,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04boot\x18\x01 \x01(\v2\x13.mica.agent.v1.BootR\x04boot\x12-\n" +
 	"\x06volume\x18\x02 \x01(\v2\x15.mica.agent.v1.VolumeR\x06volume\x12\x14\n" +
 	"\x05phase\x18\x03 \x01(\x05R\x05phase\x12,\n" +
-	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xf2\x03\n" +
+	"\x05disks\x18\xb6\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\x05disks\"\xa2\x04\n" +
 	"\n" +
 	"HostStatus\x12\x19\n" +
 	"\bdisk_mib\x18\x01 \x01(\x03R\adiskMib\x12\x19\n" +
@@ -13852,12 +14013,28 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"encryption\x18\xcc\b \x01(\v2\x1f.mica.agent.v1.EncryptionStatusR\n" +
 	"encryption\x12-\n" +
-	"\x04lans\x18\xa0\x06 \x03(\v2\x18.mica.agent.v1.LANStatusR\x04lans\x12\x1f\n" +
+	"\x04lans\x18\xa0\x06 \x03(\v2\x18.mica.agent.v1.LANStatusR\x04lans\x12.\n" +
+	"\x04edge\x18\x86\b \x01(\v2\x19.mica.agent.v1.EdgeStatusR\x04edge\x12\x1f\n" +
 	"\n" +
 	"repository\x18\xa2\x02 \x01(\tR\n" +
 	"repository\x12*\n" +
 	"\x10repository_place\x18\xa3\x02 \x01(\tR\x0frepositoryPlace\x124\n" +
-	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\"\xcd\x03\n" +
+	"\adevices\x18\xc8\x06 \x03(\v2\x19.mica.agent.v1.HostDeviceR\adevices\"\xe9\x01\n" +
+	"\n" +
+	"EdgeStatus\x12+\n" +
+	"\x03bgp\x18\x01 \x03(\v2\x19.mica.agent.v1.BGPSessionR\x03bgp\x12\x1f\n" +
+	"\vbgp_problem\x18\x02 \x01(\tR\n" +
+	"bgpProblem\x12\x1b\n" +
+	"\tipv6_mode\x18\x03 \x01(\tR\bipv6Mode\x12&\n" +
+	"\x0fipv6_lan_prefix\x18\x04 \x01(\tR\ripv6LanPrefix\x12!\n" +
+	"\fipv6_problem\x18\x05 \x01(\tR\vipv6Problem\x12%\n" +
+	"\x0eipv6_addresses\x18\x06 \x03(\tR\ripv6Addresses\"\\\n" +
+	"\n" +
+	"BGPSession\x12\x12\n" +
+	"\x04peer\x18\x01 \x01(\tR\x04peer\x12\x0e\n" +
+	"\x02as\x18\x02 \x01(\rR\x02as\x12\x14\n" +
+	"\x05state\x18\x03 \x01(\tR\x05state\x12\x14\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\"\xcd\x03\n" +
 	"\n" +
 	"HostDevice\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x0e\n" +
@@ -14265,7 +14442,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 161)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -14352,106 +14529,108 @@ var file_agent_proto_goTypes = []any{
 	(*KeptGuests)(nil),                // 82: mica.agent.v1.KeptGuests
 	(*KeptGuest)(nil),                 // 83: mica.agent.v1.KeptGuest
 	(*HostStatus)(nil),                // 84: mica.agent.v1.HostStatus
-	(*HostDevice)(nil),                // 85: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 86: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 87: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 88: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 89: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 90: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 91: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 92: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 93: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 94: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 95: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 96: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 97: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 98: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 99: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 100: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 101: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 102: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 103: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 104: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 105: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 106: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 107: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 108: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 109: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 110: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 111: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 112: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 113: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 114: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 115: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 116: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 117: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 118: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 119: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 120: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 121: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 122: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 123: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 124: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 125: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 126: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 127: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 128: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 129: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 130: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 131: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 132: mica.agent.v1.ConnectKeysReply
-	nil,                               // 133: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 134: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 135: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 136: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 137: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 138: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 139: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 140: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 141: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 142: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 143: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 144: mica.agent.v1.Balancer.Target
-	nil,                               // 145: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 146: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 147: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 148: mica.agent.v1.NodeStatus.Health
-	nil,                               // 149: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 150: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 151: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 152: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 153: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 154: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 155: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 156: mica.agent.v1.HostLoad.Guest
-	nil,                               // 157: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 158: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 159: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 160: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 161: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 162: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 163: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 164: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 165: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 166: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*EdgeStatus)(nil),                // 85: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 86: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 87: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 88: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 89: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 90: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 91: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 92: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 93: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 94: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 95: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 96: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 97: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 98: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 99: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 100: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 101: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 102: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 103: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 104: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 105: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 106: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 107: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 108: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 109: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 110: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 111: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 112: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 113: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 114: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 115: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 116: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 117: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 118: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 119: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 120: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 121: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 122: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 123: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 124: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 125: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 126: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 127: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 128: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 129: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 130: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 131: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 132: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 133: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 134: mica.agent.v1.ConnectKeysReply
+	nil,                               // 135: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 136: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 137: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 138: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 139: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 140: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 141: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 142: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 143: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 144: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 145: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 146: mica.agent.v1.Balancer.Target
+	nil,                               // 147: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 148: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 149: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 150: mica.agent.v1.NodeStatus.Health
+	nil,                               // 151: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 152: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 153: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 154: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 155: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 156: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 157: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 158: mica.agent.v1.HostLoad.Guest
+	nil,                               // 159: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 160: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 161: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 162: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 163: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 164: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 165: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 166: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 167: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 168: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	133, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	135, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	16,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	20,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
 	81,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	124, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	126, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	18,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	22,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	93,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	95,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	21,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	13,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	14,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	15,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	15,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	17,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	134, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	136, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	19,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	23,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	19,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
@@ -14480,7 +14659,7 @@ var file_agent_proto_depIdxs = []int32{
 	33,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	34,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	32,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	86,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	88,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	25,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	28,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
@@ -14495,15 +14674,15 @@ var file_agent_proto_depIdxs = []int32{
 	44,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
 	40,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	43,  // 58: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	135, // 59: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	137, // 60: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	142, // 61: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	136, // 62: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	147, // 63: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	149, // 64: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	137, // 59: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	139, // 60: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	144, // 61: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	138, // 62: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	149, // 63: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	151, // 64: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	48,  // 65: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	47,  // 66: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	150, // 67: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	152, // 67: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	49,  // 68: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	53,  // 69: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
 	53,  // 70: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
@@ -14517,17 +14696,17 @@ var file_agent_proto_depIdxs = []int32{
 	64,  // 78: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
 	62,  // 79: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
 	3,   // 80: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	151, // 81: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	154, // 82: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	153, // 81: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	156, // 82: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
 	71,  // 83: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
 	75,  // 84: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
 	80,  // 85: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
 	67,  // 86: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	88,  // 87: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	91,  // 88: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	87,  // 89: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	90,  // 87: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	93,  // 88: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	89,  // 89: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
 	45,  // 90: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	92,  // 91: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	94,  // 91: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
 	31,  // 92: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
 	82,  // 93: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
 	84,  // 94: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
@@ -14538,88 +14717,90 @@ var file_agent_proto_depIdxs = []int32{
 	29,  // 99: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
 	72,  // 100: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
 	37,  // 101: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	85,  // 102: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	4,   // 103: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	90,  // 104: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	89,  // 105: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 106: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 107: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 108: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	56,  // 109: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	112, // 110: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	113, // 111: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	116, // 112: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	117, // 113: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	120, // 114: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	121, // 115: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	111, // 116: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	107, // 117: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	109, // 118: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	110, // 119: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	104, // 120: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	105, // 121: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	106, // 122: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	114, // 123: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	98,  // 124: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	115, // 125: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	41,  // 126: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	94,  // 127: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	95,  // 128: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	96,  // 129: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	99,  // 130: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	101, // 131: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	103, // 132: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	155, // 133: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	156, // 134: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	157, // 135: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	158, // 136: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	159, // 137: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	160, // 138: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	161, // 139: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	162, // 140: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	163, // 141: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	164, // 142: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	119, // 143: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	123, // 144: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	119, // 145: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	126, // 146: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	165, // 147: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	166, // 148: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	138, // 149: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	145, // 150: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	140, // 151: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	141, // 152: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	139, // 153: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	139, // 154: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	146, // 155: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	143, // 156: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	144, // 157: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	148, // 158: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	152, // 159: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	153, // 160: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	153, // 161: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	71,  // 162: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 163: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	125, // 164: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	129, // 165: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	125, // 166: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	127, // 167: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	51,  // 168: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	131, // 169: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 170: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 171: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	125, // 172: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	130, // 173: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	125, // 174: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	128, // 175: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	52,  // 176: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	132, // 177: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 178: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	171, // [171:179] is the sub-list for method output_type
-	163, // [163:171] is the sub-list for method input_type
-	163, // [163:163] is the sub-list for extension type_name
-	163, // [163:163] is the sub-list for extension extendee
-	0,   // [0:163] is the sub-list for field type_name
+	85,  // 102: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	87,  // 103: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	86,  // 104: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 105: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	92,  // 106: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	91,  // 107: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 108: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 109: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 110: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	56,  // 111: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	114, // 112: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	115, // 113: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	118, // 114: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	119, // 115: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	122, // 116: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	123, // 117: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	113, // 118: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	109, // 119: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	111, // 120: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	112, // 121: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	106, // 122: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	107, // 123: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	108, // 124: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	116, // 125: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	100, // 126: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	117, // 127: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	41,  // 128: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	96,  // 129: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	97,  // 130: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	98,  // 131: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	101, // 132: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	103, // 133: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	105, // 134: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	157, // 135: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	158, // 136: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	159, // 137: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	160, // 138: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	161, // 139: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	162, // 140: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	163, // 141: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	164, // 142: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	165, // 143: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	166, // 144: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	121, // 145: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	125, // 146: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	121, // 147: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	128, // 148: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	167, // 149: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	168, // 150: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	140, // 151: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	147, // 152: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	142, // 153: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	143, // 154: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	141, // 155: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	141, // 156: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	148, // 157: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	145, // 158: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	146, // 159: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	150, // 160: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	154, // 161: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	155, // 162: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	155, // 163: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	71,  // 164: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 165: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	127, // 166: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	131, // 167: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	127, // 168: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	129, // 169: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	51,  // 170: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	133, // 171: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 172: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 173: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	127, // 174: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	132, // 175: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	127, // 176: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	130, // 177: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	52,  // 178: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	134, // 179: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 180: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	173, // [173:181] is the sub-list for method output_type
+	165, // [165:173] is the sub-list for method input_type
+	165, // [165:165] is the sub-list for extension type_name
+	165, // [165:165] is the sub-list for extension extendee
+	0,   // [0:165] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -14661,7 +14842,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[85].OneofWrappers = []any{
+	file_agent_proto_msgTypes[87].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -14686,7 +14867,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[93].OneofWrappers = []any{
+	file_agent_proto_msgTypes[95].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -14702,7 +14883,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   159,
+			NumMessages:   161,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -175,6 +175,8 @@ type Host struct {
 	RepositoryPlace string `since:"2"`
 	// LANs says which of the operator's LANs guests can join there.
 	LANs HostLANs `since:"10"`
+	// Edge has its BGP sessions and its way out for IPv6.
+	Edge HostEdge `since:"11"`
 	// Encryption is the state of its encrypted tunnels.
 	Encryption HostEncryption `since:"11"`
 

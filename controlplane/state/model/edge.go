@@ -1,0 +1,40 @@
+package model
+
+import "net/netip"
+
+// HostEdge is what a host last reported about its connection to the networks outside the cloud.
+type HostEdge struct {
+	BGP        []BGPSession // in the order of the host's settings
+	BGPProblem string       // why BIRD does not run, or does not have the current configuration
+	IPv6       HostIPv6
+}
+
+// BGPSession is a host's session with one of its BGP peers.
+type BGPSession struct {
+	Peer  string // its address
+	AS    int64
+	State string // of RFC 4271, such as Active or BGPEstablished
+	Error string // why the last attempt or session failed; empty while the session is established
+}
+
+// BGPEstablished is the state of a session that carries routes.
+const BGPEstablished = "Established"
+
+// HostIPv6 says how IPv6 packets get from a host's guests to the outside.
+type HostIPv6 struct {
+	// Mode is one of the IPv6Outside constants. It is empty if the host's release has no IPv6.
+	Mode string
+	// LANPrefix is the current /64 of the host's uplink. It is zero if the uplink has none, and in the other modes.
+	LANPrefix netip.Prefix
+	// Problem says why no IPv6 packet can leave, although the mode is not IPv6OutsideOff.
+	Problem string
+	// Addresses are the host's own. Guests on other hosts cannot reach them.
+	Addresses []netip.Addr
+}
+
+// The ways from a host's guests to the outside over IPv6.
+const (
+	IPv6OutsideRouted = "routed" // guests keep their addresses
+	IPv6OutsideLAN    = "lan"    // guests appear in the uplink's /64
+	IPv6OutsideOff    = "off"
+)
