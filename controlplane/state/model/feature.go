@@ -33,7 +33,6 @@ const (
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureHostedZones: the resolvers of VPCs answer from Route 53's zones.
 	FeatureHostedZones = "hosted-zones"
-||||||| parent of e4707a26 (model, proto, wire, plan: add the fields of Client VPN)
 	// FeatureClientVPN: the host has OpenVPN, and the agent runs the servers of Client VPN endpoints.
 	FeatureClientVPN = "client-vpn"
 	// FeatureLAN: the agent connects local network interfaces to LANs.
