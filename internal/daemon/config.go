@@ -64,6 +64,7 @@ type Config struct {
 	Nested      bool    `flag:"nested-virtualization"`
 	PublicPool  string  `flag:"public-pool"`
 	PoolOnLAN   bool    `flag:"public-pool-on-lan"`
+	IPv6Pool    string  `flag:"ipv6-pool"`
 	TypesFile   string  `flag:"instance-types"`
 	MTU         int     `flag:"mtu"`
 	Rates       bool    `flag:"network-rates"`
@@ -141,6 +142,7 @@ type Config struct {
 
 	regions []regionConfig
 	pool    netip.Prefix
+	pool6   netip.Prefix // zero without ipv6-pool
 	reach   []netip.Prefix
 	quotas  map[string]int
 	audit   trail.What

@@ -99,6 +99,7 @@ func (c *Config) checkProcess() (err error) {
 	return cmp.Or(
 		c.require(prefixName.MatchString(c.NamePrefix), "name-prefix", c.NamePrefix, "1 to 8 lower-case letters and digits"),
 		c.require(isPool, "public-pool", c.PublicPool, "an IPv4 network such as 198.19.0.0/24"),
+		c.checkIPv6Pool(),
 		c.require(isLevel, "log-level", c.LogLevel, "debug, info, warn or error"),
 		c.require(c.LogFormat == "text" || c.LogFormat == "json", "log-format", c.LogFormat, "text or json"),
 		c.checkAddress("listen", c.Listen),

@@ -136,6 +136,8 @@ func poolFlag(f *pflag.FlagSet) {
 		f.String("public-pool", defaultPool, "IPv4 `network` (CIDR) from which public addresses are allocated; "+
 			"choose it before the first start, because an existing installation keeps its pool")
 		f.Bool("public-pool-on-lan", false, "the public pool is part of the hosts' LAN, so hosts answer ARP requests for its addresses")
+		f.String("ipv6-pool", "", "IPv6 `network` (CIDR) that is routed to the hosts, from which each VPC gets a /56; "+
+			"without it, VPCs get unique local addresses")
 	}
 }
 

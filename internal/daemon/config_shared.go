@@ -16,6 +16,9 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		regions = append(regions, r.Name+"="+strings.Join(r.Zones, "+"))
 	}
 	out := map[string]any{"region": regions, "public-pool": c.PublicPool, "public-pool-on-lan": c.PoolOnLAN, nestedSetting: c.Nested}
+	if c.IPv6Pool != "" {
+		out["ipv6-pool"] = c.IPv6Pool
+	}
 	if role == pki.RoleServer {
 		if id, secret, err := c.rootKey(); err != nil {
 			return nil, err

@@ -152,7 +152,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
 			},
 			EC2: ec2.Deps{
-				Regions: s.regions(), Types: types, PublicPool: cfg.pool, Placement: cfg.policy(), Quotas: cfg.quotas,
+				Regions: s.regions(), Types: types, PublicPool: cfg.pool, IPv6Pool: cfg.pool6, Placement: cfg.policy(), Quotas: cfg.quotas,
 				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
 				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach, Catalog: s.catalog,
 			},

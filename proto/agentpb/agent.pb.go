@@ -3028,9 +3028,14 @@ type Interface struct {
 	Secondary       []*PrivateAddress      `protobuf:"bytes,20,rep,name=secondary,proto3" json:"secondary,omitempty"`
 	Attachment      string                 `protobuf:"bytes,170,opt,name=attachment,proto3" json:"attachment,omitempty"` // eni-attach-...; statuses name it
 	Detach          Interface_Detach       `protobuf:"varint,171,opt,name=detach,proto3,enum=mica.agent.v1.Interface_Detach" json:"detach,omitempty"`
-	Lan             *LAN                   `protobuf:"bytes,800,opt,name=lan,proto3" json:"lan,omitempty"` // set for a local network interface, which is on this LAN and not in its VPC
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	Lan             *LAN                   `protobuf:"bytes,800,opt,name=lan,proto3" json:"lan,omitempty"`                                           // set for a local network interface, which is on this LAN and not in its VPC
+	Ipv6Addresses   []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"` // in the order they were assigned
+	Ipv6Prefixes    []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`    // delegated /80s
+	// For each of ipv6_addresses, the low 64 bits under which it appears behind a LAN's prefix. They are unique in the
+	// cluster. Never use the address's own bits for that: a user can choose them, to match any other machine.
+	Ipv6LanIds    []uint64 `protobuf:"fixed64,1002,rep,packed,name=ipv6_lan_ids,json=ipv6LanIds,proto3" json:"ipv6_lan_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Interface) Reset() {
@@ -3150,6 +3155,27 @@ func (x *Interface) GetDetach() Interface_Detach {
 func (x *Interface) GetLan() *LAN {
 	if x != nil {
 		return x.Lan
+	}
+	return nil
+}
+
+func (x *Interface) GetIpv6Addresses() []string {
+	if x != nil {
+		return x.Ipv6Addresses
+	}
+	return nil
+}
+
+func (x *Interface) GetIpv6Prefixes() []string {
+	if x != nil {
+		return x.Ipv6Prefixes
+	}
+	return nil
+}
+
+func (x *Interface) GetIpv6LanIds() []uint64 {
+	if x != nil {
+		return x.Ipv6LanIds
 	}
 	return nil
 }
@@ -3999,37 +4025,38 @@ func (x *NodeStatus) GetSilent() []string {
 
 // Metadata is what the instance may read of itself.
 type Metadata struct {
-	state           protoimpl.MessageState `protogen:"open.v1"`
-	Account         string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
-	Region          string                 `protobuf:"bytes,2,opt,name=region,proto3" json:"region,omitempty"`
-	Zone            string                 `protobuf:"bytes,3,opt,name=zone,proto3" json:"zone,omitempty"`
-	ZoneId          string                 `protobuf:"bytes,4,opt,name=zone_id,json=zoneId,proto3" json:"zone_id,omitempty"`
-	Partition       string                 `protobuf:"bytes,5,opt,name=partition,proto3" json:"partition,omitempty"`
-	Domain          string                 `protobuf:"bytes,6,opt,name=domain,proto3" json:"domain,omitempty"` // amazonaws.com's place
-	AmiId           string                 `protobuf:"bytes,7,opt,name=ami_id,json=amiId,proto3" json:"ami_id,omitempty"`
-	LaunchIndex     int32                  `protobuf:"varint,8,opt,name=launch_index,json=launchIndex,proto3" json:"launch_index,omitempty"`
-	InstanceType    string                 `protobuf:"bytes,9,opt,name=instance_type,json=instanceType,proto3" json:"instance_type,omitempty"`
-	ReservationId   string                 `protobuf:"bytes,10,opt,name=reservation_id,json=reservationId,proto3" json:"reservation_id,omitempty"`
-	Hostname        string                 `protobuf:"bytes,11,opt,name=hostname,proto3" json:"hostname,omitempty"` // private DNS name, full
-	PublicHostname  string                 `protobuf:"bytes,12,opt,name=public_hostname,json=publicHostname,proto3" json:"public_hostname,omitempty"`
-	KeyName         string                 `protobuf:"bytes,13,opt,name=key_name,json=keyName,proto3" json:"key_name,omitempty"`
-	PublicKey       string                 `protobuf:"bytes,14,opt,name=public_key,json=publicKey,proto3" json:"public_key,omitempty"`
-	UserData        []byte                 `protobuf:"bytes,15,opt,name=user_data,json=userData,proto3" json:"user_data,omitempty"`
-	SecurityGroups  []string               `protobuf:"bytes,16,rep,name=security_groups,json=securityGroups,proto3" json:"security_groups,omitempty"` // names
-	Tags            map[string]string      `protobuf:"bytes,17,rep,name=tags,proto3" json:"tags,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	HttpTokens      string                 `protobuf:"bytes,18,opt,name=http_tokens,json=httpTokens,proto3" json:"http_tokens,omitempty"`
-	HopLimit        int32                  `protobuf:"varint,19,opt,name=hop_limit,json=hopLimit,proto3" json:"hop_limit,omitempty"`
-	HttpEndpoint    string                 `protobuf:"bytes,20,opt,name=http_endpoint,json=httpEndpoint,proto3" json:"http_endpoint,omitempty"`
-	InstanceTags    string                 `protobuf:"bytes,21,opt,name=instance_tags,json=instanceTags,proto3" json:"instance_tags,omitempty"`
-	RootDevice      string                 `protobuf:"bytes,22,opt,name=root_device,json=rootDevice,proto3" json:"root_device,omitempty"`
-	Arch            string                 `protobuf:"bytes,23,opt,name=arch,proto3" json:"arch,omitempty"`
-	PendingUnixNano int64                  `protobuf:"varint,24,opt,name=pending_unix_nano,json=pendingUnixNano,proto3" json:"pending_unix_nano,omitempty"` // pendingTime of the identity document
-	Interfaces      []*InterfaceMeta       `protobuf:"bytes,25,rep,name=interfaces,proto3" json:"interfaces,omitempty"`
-	ImageAncestor   string                 `protobuf:"bytes,26,opt,name=image_ancestor,json=imageAncestor,proto3" json:"image_ancestor,omitempty"`
-	Profile         *InstanceProfile       `protobuf:"bytes,310,opt,name=profile,proto3" json:"profile,omitempty"`                                                                           // none: the instance has no role
-	Notices         map[string]string      `protobuf:"bytes,600,rep,name=notices,proto3" json:"notices,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // more of meta-data by path, such as spot/instance-action
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Account          string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
+	Region           string                 `protobuf:"bytes,2,opt,name=region,proto3" json:"region,omitempty"`
+	Zone             string                 `protobuf:"bytes,3,opt,name=zone,proto3" json:"zone,omitempty"`
+	ZoneId           string                 `protobuf:"bytes,4,opt,name=zone_id,json=zoneId,proto3" json:"zone_id,omitempty"`
+	Partition        string                 `protobuf:"bytes,5,opt,name=partition,proto3" json:"partition,omitempty"`
+	Domain           string                 `protobuf:"bytes,6,opt,name=domain,proto3" json:"domain,omitempty"` // amazonaws.com's place
+	AmiId            string                 `protobuf:"bytes,7,opt,name=ami_id,json=amiId,proto3" json:"ami_id,omitempty"`
+	LaunchIndex      int32                  `protobuf:"varint,8,opt,name=launch_index,json=launchIndex,proto3" json:"launch_index,omitempty"`
+	InstanceType     string                 `protobuf:"bytes,9,opt,name=instance_type,json=instanceType,proto3" json:"instance_type,omitempty"`
+	ReservationId    string                 `protobuf:"bytes,10,opt,name=reservation_id,json=reservationId,proto3" json:"reservation_id,omitempty"`
+	Hostname         string                 `protobuf:"bytes,11,opt,name=hostname,proto3" json:"hostname,omitempty"` // private DNS name, full
+	PublicHostname   string                 `protobuf:"bytes,12,opt,name=public_hostname,json=publicHostname,proto3" json:"public_hostname,omitempty"`
+	KeyName          string                 `protobuf:"bytes,13,opt,name=key_name,json=keyName,proto3" json:"key_name,omitempty"`
+	PublicKey        string                 `protobuf:"bytes,14,opt,name=public_key,json=publicKey,proto3" json:"public_key,omitempty"`
+	UserData         []byte                 `protobuf:"bytes,15,opt,name=user_data,json=userData,proto3" json:"user_data,omitempty"`
+	SecurityGroups   []string               `protobuf:"bytes,16,rep,name=security_groups,json=securityGroups,proto3" json:"security_groups,omitempty"` // names
+	Tags             map[string]string      `protobuf:"bytes,17,rep,name=tags,proto3" json:"tags,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	HttpTokens       string                 `protobuf:"bytes,18,opt,name=http_tokens,json=httpTokens,proto3" json:"http_tokens,omitempty"`
+	HopLimit         int32                  `protobuf:"varint,19,opt,name=hop_limit,json=hopLimit,proto3" json:"hop_limit,omitempty"`
+	HttpEndpoint     string                 `protobuf:"bytes,20,opt,name=http_endpoint,json=httpEndpoint,proto3" json:"http_endpoint,omitempty"`
+	InstanceTags     string                 `protobuf:"bytes,21,opt,name=instance_tags,json=instanceTags,proto3" json:"instance_tags,omitempty"`
+	RootDevice       string                 `protobuf:"bytes,22,opt,name=root_device,json=rootDevice,proto3" json:"root_device,omitempty"`
+	Arch             string                 `protobuf:"bytes,23,opt,name=arch,proto3" json:"arch,omitempty"`
+	PendingUnixNano  int64                  `protobuf:"varint,24,opt,name=pending_unix_nano,json=pendingUnixNano,proto3" json:"pending_unix_nano,omitempty"` // pendingTime of the identity document
+	Interfaces       []*InterfaceMeta       `protobuf:"bytes,25,rep,name=interfaces,proto3" json:"interfaces,omitempty"`
+	ImageAncestor    string                 `protobuf:"bytes,26,opt,name=image_ancestor,json=imageAncestor,proto3" json:"image_ancestor,omitempty"`
+	Profile          *InstanceProfile       `protobuf:"bytes,310,opt,name=profile,proto3" json:"profile,omitempty"`                                                                           // none: the instance has no role
+	Notices          map[string]string      `protobuf:"bytes,600,rep,name=notices,proto3" json:"notices,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // more of meta-data by path, such as spot/instance-action
+	HttpProtocolIpv6 string                 `protobuf:"bytes,1000,opt,name=http_protocol_ipv6,json=httpProtocolIpv6,proto3" json:"http_protocol_ipv6,omitempty"`                              // "enabled", or empty
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Metadata) Reset() {
@@ -4258,6 +4285,13 @@ func (x *Metadata) GetNotices() map[string]string {
 	return nil
 }
 
+func (x *Metadata) GetHttpProtocolIpv6() string {
+	if x != nil {
+		return x.HttpProtocolIpv6
+	}
+	return ""
+}
+
 // InstanceProfile names what an instance has its role by.
 type InstanceProfile struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4338,6 +4372,10 @@ type InterfaceMeta struct {
 	Hostname       string                 `protobuf:"bytes,14,opt,name=hostname,proto3" json:"hostname,omitempty"`   // private DNS name, full
 	PublicHostname string                 `protobuf:"bytes,15,opt,name=public_hostname,json=publicHostname,proto3" json:"public_hostname,omitempty"`
 	Local          bool                   `protobuf:"varint,800,opt,name=local,proto3" json:"local,omitempty"` // it is on a LAN, and has no address in the VPC
+	Ipv6Addresses  []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`
+	Ipv6Prefixes   []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`
+	SubnetIpv6Cidr string                 `protobuf:"bytes,1002,opt,name=subnet_ipv6_cidr,json=subnetIpv6Cidr,proto3" json:"subnet_ipv6_cidr,omitempty"`
+	VpcIpv6Cidrs   []string               `protobuf:"bytes,1003,rep,name=vpc_ipv6_cidrs,json=vpcIpv6Cidrs,proto3" json:"vpc_ipv6_cidrs,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4482,6 +4520,34 @@ func (x *InterfaceMeta) GetLocal() bool {
 		return x.Local
 	}
 	return false
+}
+
+func (x *InterfaceMeta) GetIpv6Addresses() []string {
+	if x != nil {
+		return x.Ipv6Addresses
+	}
+	return nil
+}
+
+func (x *InterfaceMeta) GetIpv6Prefixes() []string {
+	if x != nil {
+		return x.Ipv6Prefixes
+	}
+	return nil
+}
+
+func (x *InterfaceMeta) GetSubnetIpv6Cidr() string {
+	if x != nil {
+		return x.SubnetIpv6Cidr
+	}
+	return ""
+}
+
+func (x *InterfaceMeta) GetVpcIpv6Cidrs() []string {
+	if x != nil {
+		return x.VpcIpv6Cidrs
+	}
+	return nil
 }
 
 // AddressMeta is a private address and the public one that stands for it, if there is one.
@@ -5517,8 +5583,11 @@ type VPC struct {
 	Dhcp            *DHCPOptions           `protobuf:"bytes,30,opt,name=dhcp,proto3" json:"dhcp,omitempty"`
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
 	// zones are those that its resolver answers from. Only hosts with the feature "hosted-zones" get their RecordSets.
-	Zones         []*HostedZone `protobuf:"bytes,1040,rep,name=zones,proto3" json:"zones,omitempty"`
-	CloudDomains  []string      `protobuf:"bytes,1041,rep,name=cloud_domains,json=cloudDomains,proto3" json:"cloud_domains,omitempty"` // names in these domains resolve as those in amazonaws.com do
+	Zones        []*HostedZone `protobuf:"bytes,1040,rep,name=zones,proto3" json:"zones,omitempty"`
+	CloudDomains []string      `protobuf:"bytes,1041,rep,name=cloud_domains,json=cloudDomains,proto3" json:"cloud_domains,omitempty"` // names in these domains resolve as those in amazonaws.com do
+	// Everything about IPv6 is in separate fields, here and in other messages, which agents without the feature ipv6
+	// ignore. A VPC without ipv6_cidrs has no ipv6_routes, ipv6_entries or ipv6_rules.
+	Ipv6Cidrs     []string `protobuf:"bytes,1000,rep,name=ipv6_cidrs,json=ipv6Cidrs,proto3" json:"ipv6_cidrs,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5651,10 +5720,18 @@ func (x *VPC) GetCloudDomains() []string {
 	return nil
 }
 
+func (x *VPC) GetIpv6Cidrs() []string {
+	if x != nil {
+		return x.Ipv6Cidrs
+	}
+	return nil
+}
+
 type ACL struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Entries       []*ACLEntry            `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"` // in order; what none decides is denied
+	Entries       []*ACLEntry            `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`                               // in order; what none decides is denied
+	Ipv6Entries   []*ACLEntry            `protobuf:"bytes,1000,rep,name=ipv6_entries,json=ipv6Entries,proto3" json:"ipv6_entries,omitempty"` // likewise, for IPv6; ICMPv6 (58) has a type and a code as ICMP has
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5699,6 +5776,13 @@ func (x *ACL) GetId() string {
 func (x *ACL) GetEntries() []*ACLEntry {
 	if x != nil {
 		return x.Entries
+	}
+	return nil
+}
+
+func (x *ACL) GetIpv6Entries() []*ACLEntry {
+	if x != nil {
+		return x.Ipv6Entries
 	}
 	return nil
 }
@@ -5793,6 +5877,7 @@ type Peering struct {
 	VpcId         string                 `protobuf:"bytes,2,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"` // the other VPC
 	Cidrs         []string               `protobuf:"bytes,3,rep,name=cidrs,proto3" json:"cidrs,omitempty"`
 	Names         bool                   `protobuf:"varint,110,opt,name=names,proto3" json:"names,omitempty"` // the public names of the other VPC's interfaces lead to private addresses from here
+	Ipv6Cidrs     []string               `protobuf:"bytes,1000,rep,name=ipv6_cidrs,json=ipv6Cidrs,proto3" json:"ipv6_cidrs,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5853,6 +5938,13 @@ func (x *Peering) GetNames() bool {
 		return x.Names
 	}
 	return false
+}
+
+func (x *Peering) GetIpv6Cidrs() []string {
+	if x != nil {
+		return x.Ipv6Cidrs
+	}
+	return nil
 }
 
 // HostedZone is a Route 53 zone. Its name, like all names in a RecordSet, is in lower case and ends with a dot.
@@ -6046,6 +6138,7 @@ type PrefixList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Cidrs         []string               `protobuf:"bytes,2,rep,name=cidrs,proto3" json:"cidrs,omitempty"`
+	Ipv6Cidrs     []string               `protobuf:"bytes,1000,rep,name=ipv6_cidrs,json=ipv6Cidrs,proto3" json:"ipv6_cidrs,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6094,6 +6187,13 @@ func (x *PrefixList) GetCidrs() []string {
 	return nil
 }
 
+func (x *PrefixList) GetIpv6Cidrs() []string {
+	if x != nil {
+		return x.Ipv6Cidrs
+	}
+	return nil
+}
+
 // Name is what leads to a private address: the host name, unless it is empty, a resource
 // name, and the name of the public address, which within the VPC leads to the private one.
 type Name struct {
@@ -6105,6 +6205,8 @@ type Name struct {
 	// A load balancer with zone affinity: this percentage of the queries from these subnets gets only this address.
 	AffinityPercent int32    `protobuf:"varint,600,opt,name=affinity_percent,json=affinityPercent,proto3" json:"affinity_percent,omitempty"`
 	AffinitySubnets []string `protobuf:"bytes,601,rep,name=affinity_subnets,json=affinitySubnets,proto3" json:"affinity_subnets,omitempty"`
+	Ipv6            []string `protobuf:"bytes,1000,rep,name=ipv6,proto3" json:"ipv6,omitempty"`                                     // the AAAA answers for resource and ipv6_resource; host has none
+	Ipv6Resource    string   `protobuf:"bytes,1001,opt,name=ipv6_resource,json=ipv6Resource,proto3" json:"ipv6_resource,omitempty"` // in place of resource: a resource name that has no A answer
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -6179,6 +6281,20 @@ func (x *Name) GetAffinitySubnets() []string {
 		return x.AffinitySubnets
 	}
 	return nil
+}
+
+func (x *Name) GetIpv6() []string {
+	if x != nil {
+		return x.Ipv6
+	}
+	return nil
+}
+
+func (x *Name) GetIpv6Resource() string {
+	if x != nil {
+		return x.Ipv6Resource
+	}
+	return ""
 }
 
 // FlowLog writes down what flows at those of this host's interfaces that are the resource,
@@ -6645,6 +6761,8 @@ type Subnet struct {
 	Vni           int32                  `protobuf:"varint,5,opt,name=vni,proto3" json:"vni,omitempty"`                                    // VXLAN network identifier
 	Routes        []*Route               `protobuf:"bytes,20,rep,name=routes,proto3" json:"routes,omitempty"`                              // besides the local ones; of two to one destination the first counts
 	Acl           string                 `protobuf:"bytes,21,opt,name=acl,proto3" json:"acl,omitempty"`
+	Ipv6Cidr      string                 `protobuf:"bytes,1000,opt,name=ipv6_cidr,json=ipv6Cidr,proto3" json:"ipv6_cidr,omitempty"`
+	Ipv6Routes    []*Route               `protobuf:"bytes,1001,rep,name=ipv6_routes,json=ipv6Routes,proto3" json:"ipv6_routes,omitempty"` // as routes; only for a subnet with ipv6_cidr
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6728,10 +6846,24 @@ func (x *Subnet) GetAcl() string {
 	return ""
 }
 
+func (x *Subnet) GetIpv6Cidr() string {
+	if x != nil {
+		return x.Ipv6Cidr
+	}
+	return ""
+}
+
+func (x *Subnet) GetIpv6Routes() []*Route {
+	if x != nil {
+		return x.Ipv6Routes
+	}
+	return nil
+}
+
 type Route struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Destination   string                 `protobuf:"bytes,1,opt,name=destination,proto3" json:"destination,omitempty"`
-	Target        string                 `protobuf:"bytes,2,opt,name=target,proto3" json:"target,omitempty"` // igw, eni-... or pcx-...; anything else is a blackhole
+	Target        string                 `protobuf:"bytes,2,opt,name=target,proto3" json:"target,omitempty"` // igw, eigw (egress-only, for IPv6), eni-... or pcx-...; anything else is a blackhole
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6837,6 +6969,8 @@ type Remote struct {
 	Host          string                 `protobuf:"bytes,6,opt,name=host,proto3" json:"host,omitempty"`            // the other's underlay
 	Port          int32                  `protobuf:"varint,230,opt,name=port,proto3" json:"port,omitempty"`         // UDP port of its tunnels; 0: not said
 	Secondary     []string               `protobuf:"bytes,20,rep,name=secondary,proto3" json:"secondary,omitempty"` // further private addresses
+	Ipv6Addresses []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`
+	Ipv6Prefixes  []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6927,13 +7061,30 @@ func (x *Remote) GetSecondary() []string {
 	return nil
 }
 
+func (x *Remote) GetIpv6Addresses() []string {
+	if x != nil {
+		return x.Ipv6Addresses
+	}
+	return nil
+}
+
+func (x *Remote) GetIpv6Prefixes() []string {
+	if x != nil {
+		return x.Ipv6Prefixes
+	}
+	return nil
+}
+
 type Group struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	VpcId         string                 `protobuf:"bytes,2,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"`
-	Rules         []*Rule                `protobuf:"bytes,3,rep,name=rules,proto3" json:"rules,omitempty"`
-	Members       []string               `protobuf:"bytes,4,rep,name=members,proto3" json:"members,omitempty"` // private addresses, sorted
-	Flat          bool                   `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`    // they are the neighbours' instead
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Id          string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	VpcId       string                 `protobuf:"bytes,2,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"`
+	Rules       []*Rule                `protobuf:"bytes,3,rep,name=rules,proto3" json:"rules,omitempty"`
+	Members     []string               `protobuf:"bytes,4,rep,name=members,proto3" json:"members,omitempty"`                               // private addresses, sorted
+	Ipv6Members []string               `protobuf:"bytes,1000,rep,name=ipv6_members,json=ipv6Members,proto3" json:"ipv6_members,omitempty"` // like members: IPv6 addresses, and delegated prefixes (with a slash)
+	// The rules with an IPv6 range or the protocol ICMPv6. Those in rules that name a group or a list apply to IPv6 too.
+	Ipv6Rules     []*Rule `protobuf:"bytes,1001,rep,name=ipv6_rules,json=ipv6Rules,proto3" json:"ipv6_rules,omitempty"`
+	Flat          bool    `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"` // they are the neighbours' instead
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6996,6 +7147,20 @@ func (x *Group) GetMembers() []string {
 	return nil
 }
 
+func (x *Group) GetIpv6Members() []string {
+	if x != nil {
+		return x.Ipv6Members
+	}
+	return nil
+}
+
+func (x *Group) GetIpv6Rules() []*Rule {
+	if x != nil {
+		return x.Ipv6Rules
+	}
+	return nil
+}
+
 func (x *Group) GetFlat() bool {
 	if x != nil {
 		return x.Flat
@@ -7013,6 +7178,8 @@ type Neighbour struct {
 	Groups        []string               `protobuf:"bytes,3,rep,name=groups,proto3" json:"groups,omitempty"`
 	Addresses     []string               `protobuf:"bytes,4,rep,name=addresses,proto3" json:"addresses,omitempty"` // private ones
 	Names         []*Name                `protobuf:"bytes,5,rep,name=names,proto3" json:"names,omitempty"`
+	Ipv6Addresses []string               `protobuf:"bytes,1000,rep,name=ipv6_addresses,json=ipv6Addresses,proto3" json:"ipv6_addresses,omitempty"`
+	Ipv6Prefixes  []string               `protobuf:"bytes,1001,rep,name=ipv6_prefixes,json=ipv6Prefixes,proto3" json:"ipv6_prefixes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7078,6 +7245,20 @@ func (x *Neighbour) GetAddresses() []string {
 func (x *Neighbour) GetNames() []*Name {
 	if x != nil {
 		return x.Names
+	}
+	return nil
+}
+
+func (x *Neighbour) GetIpv6Addresses() []string {
+	if x != nil {
+		return x.Ipv6Addresses
+	}
+	return nil
+}
+
+func (x *Neighbour) GetIpv6Prefixes() []string {
+	if x != nil {
+		return x.Ipv6Prefixes
 	}
 	return nil
 }
@@ -10483,9 +10664,9 @@ type Probe struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	VpcId         string                 `protobuf:"bytes,1,opt,name=vpc_id,json=vpcId,proto3" json:"vpc_id,omitempty"`
 	InterfaceId   string                 `protobuf:"bytes,2,opt,name=interface_id,json=interfaceId,proto3" json:"interface_id,omitempty"` // on this host
-	Source        string                 `protobuf:"bytes,3,opt,name=source,proto3" json:"source,omitempty"`                              // one of its private addresses
+	Source        string                 `protobuf:"bytes,3,opt,name=source,proto3" json:"source,omitempty"`                              // one of its private or IPv6 addresses
 	Destination   string                 `protobuf:"bytes,4,opt,name=destination,proto3" json:"destination,omitempty"`
-	Protocol      int32                  `protobuf:"varint,5,opt,name=protocol,proto3" json:"protocol,omitempty"`                       // 6, 17 or 1 (an echo request)
+	Protocol      int32                  `protobuf:"varint,5,opt,name=protocol,proto3" json:"protocol,omitempty"`                       // 6, 17, or 1 or 58 (an echo request)
 	SourcePort    int32                  `protobuf:"varint,6,opt,name=source_port,json=sourcePort,proto3" json:"source_port,omitempty"` // the first one to try; one that is in use is passed over
 	Port          int32                  `protobuf:"varint,7,opt,name=port,proto3" json:"port,omitempty"`
 	Others        []string               `protobuf:"bytes,8,rep,name=others,proto3" json:"others,omitempty"` // further VPCs that the packet may come to
@@ -13451,7 +13632,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x18\n" +
 	"\aaddress\x18\x03 \x01(\tR\aaddress\x12\x16\n" +
 	"\x06shared\x18\x04 \x01(\bR\x06shared\x12\x16\n" +
-	"\x06cancel\x18\x05 \x01(\bR\x06cancel\"\xec\x03\n" +
+	"\x06cancel\x18\x05 \x01(\bR\x06cancel\"\xdd\x04\n" +
 	"\tInterface\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03mac\x18\x02 \x01(\tR\x03mac\x12\x15\n" +
@@ -13468,7 +13649,11 @@ const file_agent_proto_rawDesc = "" +
 	"attachment\x18\xaa\x01 \x01(\tR\n" +
 	"attachment\x128\n" +
 	"\x06detach\x18\xab\x01 \x01(\x0e2\x1f.mica.agent.v1.Interface.DetachR\x06detach\x12%\n" +
-	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANR\x03lan\"'\n" +
+	"\x03lan\x18\xa0\x06 \x01(\v2\x12.mica.agent.v1.LANR\x03lan\x12&\n" +
+	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\x12!\n" +
+	"\fipv6_lan_ids\x18\xea\a \x03(\x06R\n" +
+	"ipv6LanIds\"'\n" +
 	"\x06Detach\x12\x06\n" +
 	"\x02NO\x10\x00\x12\t\n" +
 	"\x05ASKED\x10\x01\x12\n" +
@@ -13642,7 +13827,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06Health\x12\x14\n" +
 	"\x05state\x18\x01 \x01(\tR\x05state\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x12\n" +
-	"\x04text\x18\x03 \x01(\tR\x04text\"\xe0\b\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"\x8f\t\n" +
 	"\bMetadata\x12\x18\n" +
 	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
@@ -13677,7 +13862,8 @@ const file_agent_proto_rawDesc = "" +
 	"interfaces\x12%\n" +
 	"\x0eimage_ancestor\x18\x1a \x01(\tR\rimageAncestor\x129\n" +
 	"\aprofile\x18\xb6\x02 \x01(\v2\x1e.mica.agent.v1.InstanceProfileR\aprofile\x12?\n" +
-	"\anotices\x18\xd8\x04 \x03(\v2$.mica.agent.v1.Metadata.NoticesEntryR\anotices\x1a7\n" +
+	"\anotices\x18\xd8\x04 \x03(\v2$.mica.agent.v1.Metadata.NoticesEntryR\anotices\x12-\n" +
+	"\x12http_protocol_ipv6\x18\xe8\a \x01(\tR\x10httpProtocolIpv6\x1a7\n" +
 	"\tTagsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a:\n" +
@@ -13688,7 +13874,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x1d\n" +
 	"\n" +
-	"since_unix\x18\x03 \x01(\x03R\tsinceUnix\"\xec\x03\n" +
+	"since_unix\x18\x03 \x01(\x03R\tsinceUnix\"\x8c\x05\n" +
 	"\rInterfaceMeta\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03mac\x18\x02 \x01(\tR\x03mac\x12!\n" +
@@ -13709,7 +13895,11 @@ const file_agent_proto_rawDesc = "" +
 	"\tsecondary\x18\r \x03(\v2\x1a.mica.agent.v1.AddressMetaR\tsecondary\x12\x1a\n" +
 	"\bhostname\x18\x0e \x01(\tR\bhostname\x12'\n" +
 	"\x0fpublic_hostname\x18\x0f \x01(\tR\x0epublicHostname\x12\x15\n" +
-	"\x05local\x18\xa0\x06 \x01(\bR\x05local\"I\n" +
+	"\x05local\x18\xa0\x06 \x01(\bR\x05local\x12&\n" +
+	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\x12)\n" +
+	"\x10subnet_ipv6_cidr\x18\xea\a \x01(\tR\x0esubnetIpv6Cidr\x12%\n" +
+	"\x0evpc_ipv6_cidrs\x18\xeb\a \x03(\tR\fvpcIpv6Cidrs\"I\n" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
@@ -13799,7 +13989,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\x8e\x04\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xae\x04\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
@@ -13815,22 +14005,27 @@ const file_agent_proto_rawDesc = "" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
 	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
 	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12$\n" +
-	"\rcloud_domains\x18\x91\b \x03(\tR\fcloudDomainsJ\x04\b\a\x10\b\"H\n" +
+	"\rcloud_domains\x18\x91\b \x03(\tR\fcloudDomains\x12\x1e\n" +
+	"\n" +
+	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6CidrsJ\x04\b\a\x10\b\"\x85\x01\n" +
 	"\x03ACL\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x121\n" +
-	"\aentries\x18\x02 \x03(\v2\x17.mica.agent.v1.ACLEntryR\aentries\"\x9e\x01\n" +
+	"\aentries\x18\x02 \x03(\v2\x17.mica.agent.v1.ACLEntryR\aentries\x12;\n" +
+	"\fipv6_entries\x18\xe8\a \x03(\v2\x17.mica.agent.v1.ACLEntryR\vipv6Entries\"\x9e\x01\n" +
 	"\bACLEntry\x12\x16\n" +
 	"\x06egress\x18\x01 \x01(\bR\x06egress\x12\x14\n" +
 	"\x05allow\x18\x02 \x01(\bR\x05allow\x12\x1a\n" +
 	"\bprotocol\x18\x03 \x01(\x05R\bprotocol\x12\x1b\n" +
 	"\tfrom_port\x18\x04 \x01(\x05R\bfromPort\x12\x17\n" +
 	"\ato_port\x18\x05 \x01(\x05R\x06toPort\x12\x12\n" +
-	"\x04cidr\x18\x06 \x01(\tR\x04cidr\"\\\n" +
+	"\x04cidr\x18\x06 \x01(\tR\x04cidr\"|\n" +
 	"\aPeering\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x14\n" +
 	"\x05cidrs\x18\x03 \x03(\tR\x05cidrs\x12\x14\n" +
-	"\x05names\x18n \x01(\bR\x05names\"J\n" +
+	"\x05names\x18n \x01(\bR\x05names\x12\x1e\n" +
+	"\n" +
+	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\"J\n" +
 	"\n" +
 	"HostedZone\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
@@ -13856,11 +14051,13 @@ const file_agent_proto_rawDesc = "" +
 	"\aPRIMARY\x10\x02\x12\r\n" +
 	"\tSECONDARY\x10\x03\x12\x0e\n" +
 	"\n" +
-	"MULTIVALUE\x10\x04\"2\n" +
+	"MULTIVALUE\x10\x04\"R\n" +
 	"\n" +
 	"PrefixList\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
-	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\"\xbf\x01\n" +
+	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12\x1e\n" +
+	"\n" +
+	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\"\xfa\x01\n" +
 	"\x04Name\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\x12\x0e\n" +
 	"\x02ip\x18\x02 \x01(\tR\x02ip\x12\x1a\n" +
@@ -13868,7 +14065,9 @@ const file_agent_proto_rawDesc = "" +
 	"\vpublic_name\x18\x04 \x01(\tR\n" +
 	"publicName\x12*\n" +
 	"\x10affinity_percent\x18\xd8\x04 \x01(\x05R\x0faffinityPercent\x12*\n" +
-	"\x10affinity_subnets\x18\xd9\x04 \x03(\tR\x0faffinitySubnets\"\xd1\x01\n" +
+	"\x10affinity_subnets\x18\xd9\x04 \x03(\tR\x0faffinitySubnets\x12\x13\n" +
+	"\x04ipv6\x18\xe8\a \x03(\tR\x04ipv6\x12$\n" +
+	"\ripv6_resource\x18\xe9\a \x01(\tR\fipv6Resource\"\xd1\x01\n" +
 	"\aFlowLog\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1a\n" +
 	"\bresource\x18\x02 \x01(\tR\bresource\x12\x16\n" +
@@ -13936,7 +14135,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vntp_servers\x18\x03 \x03(\tR\n" +
 	"ntpServers\x120\n" +
 	"\x14netbios_name_servers\x18\x04 \x03(\tR\x12netbiosNameServers\x12*\n" +
-	"\x11netbios_node_type\x18\x05 \x01(\x05R\x0fnetbiosNodeType\"\xb5\x01\n" +
+	"\x11netbios_node_type\x18\x05 \x01(\x05R\x0fnetbiosNodeType\"\x8b\x02\n" +
 	"\x06Subnet\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04cidr\x18\x02 \x01(\tR\x04cidr\x12\x12\n" +
@@ -13944,12 +14143,15 @@ const file_agent_proto_rawDesc = "" +
 	"\fpublic_route\x18\x04 \x01(\bR\vpublicRoute\x12\x10\n" +
 	"\x03vni\x18\x05 \x01(\x05R\x03vni\x12,\n" +
 	"\x06routes\x18\x14 \x03(\v2\x14.mica.agent.v1.RouteR\x06routes\x12\x10\n" +
-	"\x03acl\x18\x15 \x01(\tR\x03acl\"A\n" +
+	"\x03acl\x18\x15 \x01(\tR\x03acl\x12\x1c\n" +
+	"\tipv6_cidr\x18\xe8\a \x01(\tR\bipv6Cidr\x126\n" +
+	"\vipv6_routes\x18\xe9\a \x03(\v2\x14.mica.agent.v1.RouteR\n" +
+	"ipv6Routes\"A\n" +
 	"\x05Route\x12 \n" +
 	"\vdestination\x18\x01 \x01(\tR\vdestination\x12\x16\n" +
 	"\x06target\x18\x02 \x01(\tR\x06target\"'\n" +
 	"\aMembers\x12\x1c\n" +
-	"\taddresses\x18\x01 \x03(\tR\taddresses\"\xc4\x01\n" +
+	"\taddresses\x18\x01 \x03(\tR\taddresses\"\x92\x02\n" +
 	"\x06Remote\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x1b\n" +
@@ -13959,19 +14161,26 @@ const file_agent_proto_rawDesc = "" +
 	"private_ip\x18\x05 \x01(\tR\tprivateIp\x12\x12\n" +
 	"\x04host\x18\x06 \x01(\tR\x04host\x12\x13\n" +
 	"\x04port\x18\xe6\x01 \x01(\x05R\x04port\x12\x1c\n" +
-	"\tsecondary\x18\x14 \x03(\tR\tsecondary\"\x87\x01\n" +
+	"\tsecondary\x18\x14 \x03(\tR\tsecondary\x12&\n" +
+	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\"\xe0\x01\n" +
 	"\x05Group\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12)\n" +
 	"\x05rules\x18\x03 \x03(\v2\x13.mica.agent.v1.RuleR\x05rules\x12\x18\n" +
-	"\amembers\x18\x04 \x03(\tR\amembers\x12\x12\n" +
-	"\x04flat\x18n \x01(\bR\x04flat\"\x93\x01\n" +
+	"\amembers\x18\x04 \x03(\tR\amembers\x12\"\n" +
+	"\fipv6_members\x18\xe8\a \x03(\tR\vipv6Members\x123\n" +
+	"\n" +
+	"ipv6_rules\x18\xe9\a \x03(\v2\x13.mica.agent.v1.RuleR\tipv6Rules\x12\x12\n" +
+	"\x04flat\x18n \x01(\bR\x04flat\"\xe1\x01\n" +
 	"\tNeighbour\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x15\n" +
 	"\x06vpc_id\x18\x02 \x01(\tR\x05vpcId\x12\x16\n" +
 	"\x06groups\x18\x03 \x03(\tR\x06groups\x12\x1c\n" +
 	"\taddresses\x18\x04 \x03(\tR\taddresses\x12)\n" +
-	"\x05names\x18\x05 \x03(\v2\x13.mica.agent.v1.NameR\x05names\"\xcb\x01\n" +
+	"\x05names\x18\x05 \x03(\v2\x13.mica.agent.v1.NameR\x05names\x12&\n" +
+	"\x0eipv6_addresses\x18\xe8\a \x03(\tR\ripv6Addresses\x12$\n" +
+	"\ripv6_prefixes\x18\xe9\a \x03(\tR\fipv6Prefixes\"\xcb\x01\n" +
 	"\x04Rule\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x16\n" +
 	"\x06egress\x18\x02 \x01(\bR\x06egress\x12\x1a\n" +
@@ -14695,112 +14904,115 @@ var file_agent_proto_depIdxs = []int32{
 	73,  // 77: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
 	64,  // 78: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
 	62,  // 79: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 80: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	153, // 81: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	156, // 82: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	71,  // 83: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	75,  // 84: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	80,  // 85: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	67,  // 86: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	90,  // 87: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	93,  // 88: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	89,  // 89: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	45,  // 90: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	94,  // 91: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	31,  // 92: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	82,  // 93: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	84,  // 94: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	83,  // 95: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	24,  // 96: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	50,  // 97: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	50,  // 98: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	29,  // 99: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	72,  // 100: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	37,  // 101: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	85,  // 102: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	87,  // 103: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	86,  // 104: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 105: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	92,  // 106: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	91,  // 107: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 108: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 109: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 110: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	56,  // 111: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	114, // 112: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	115, // 113: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	118, // 114: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	119, // 115: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	122, // 116: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	123, // 117: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	113, // 118: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	109, // 119: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	111, // 120: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	112, // 121: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	106, // 122: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	107, // 123: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	108, // 124: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	116, // 125: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	100, // 126: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	117, // 127: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	41,  // 128: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	96,  // 129: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	97,  // 130: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	98,  // 131: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	101, // 132: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	103, // 133: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	105, // 134: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	157, // 135: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	158, // 136: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	159, // 137: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	160, // 138: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	161, // 139: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	162, // 140: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	163, // 141: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	164, // 142: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	165, // 143: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	166, // 144: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	121, // 145: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	125, // 146: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	121, // 147: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	128, // 148: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	167, // 149: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	168, // 150: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	140, // 151: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	147, // 152: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	142, // 153: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	143, // 154: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	141, // 155: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	141, // 156: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	148, // 157: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	145, // 158: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	146, // 159: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	150, // 160: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	154, // 161: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	155, // 162: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	155, // 163: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	71,  // 164: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 165: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	127, // 166: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	131, // 167: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	127, // 168: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	129, // 169: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	51,  // 170: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	133, // 171: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 172: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 173: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	127, // 174: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	132, // 175: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	127, // 176: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	130, // 177: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	52,  // 178: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	134, // 179: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 180: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	173, // [173:181] is the sub-list for method output_type
-	165, // [165:173] is the sub-list for method input_type
-	165, // [165:165] is the sub-list for extension type_name
-	165, // [165:165] is the sub-list for extension extendee
-	0,   // [0:165] is the sub-list for field type_name
+	62,  // 80: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 81: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	153, // 82: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	156, // 83: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	71,  // 84: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	75,  // 85: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	75,  // 86: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	80,  // 87: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	80,  // 88: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	67,  // 89: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	90,  // 90: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	93,  // 91: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	89,  // 92: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	45,  // 93: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	94,  // 94: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	31,  // 95: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	82,  // 96: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	84,  // 97: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	83,  // 98: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	24,  // 99: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	50,  // 100: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	50,  // 101: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	29,  // 102: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	72,  // 103: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	37,  // 104: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	85,  // 105: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	87,  // 106: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	86,  // 107: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 108: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	92,  // 109: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	91,  // 110: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 111: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 112: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 113: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	56,  // 114: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	114, // 115: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	115, // 116: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	118, // 117: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	119, // 118: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	122, // 119: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	123, // 120: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	113, // 121: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	109, // 122: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	111, // 123: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	112, // 124: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	106, // 125: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	107, // 126: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	108, // 127: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	116, // 128: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	100, // 129: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	117, // 130: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	41,  // 131: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	96,  // 132: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	97,  // 133: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	98,  // 134: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	101, // 135: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	103, // 136: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	105, // 137: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	157, // 138: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	158, // 139: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	159, // 140: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	160, // 141: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	161, // 142: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	162, // 143: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	163, // 144: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	164, // 145: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	165, // 146: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	166, // 147: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	121, // 148: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	125, // 149: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	121, // 150: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	128, // 151: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	167, // 152: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	168, // 153: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	140, // 154: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	147, // 155: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	142, // 156: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	143, // 157: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	141, // 158: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	141, // 159: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	148, // 160: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	145, // 161: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	146, // 162: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	150, // 163: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	154, // 164: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	155, // 165: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	155, // 166: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	71,  // 167: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 168: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	127, // 169: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	131, // 170: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	127, // 171: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	129, // 172: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	51,  // 173: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	133, // 174: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 175: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 176: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	127, // 177: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	132, // 178: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	127, // 179: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	130, // 180: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	52,  // 181: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	134, // 182: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 183: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	176, // [176:184] is the sub-list for method output_type
+	168, // [168:176] is the sub-list for method input_type
+	168, // [168:168] is the sub-list for extension type_name
+	168, // [168:168] is the sub-list for extension extendee
+	0,   // [0:168] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }

@@ -30,6 +30,8 @@ type Deps struct {
 	Types *TypeTable
 	// PublicPool is where public addresses come from.
 	PublicPool netip.Prefix
+	// IPv6Pool is where the IPv6 blocks of VPCs come from. If it is zero, they are unique local addresses.
+	IPv6Pool netip.Prefix
 	// Quotas raise or lower what an account may have of things, by their names; those
 	// without one are EC2's. See QuotaNames.
 	Quotas map[string]int
@@ -65,7 +67,7 @@ type API struct {
 
 func newAPI(deps Deps, env *kit.Env) *API {
 	a := &API{deps: deps, env: env, cloud: &resource.Cloud{Regions: deps.Regions, Quotas: deps.Quotas}}
-	a.network = vpc.New(a.cloud, vpc.Deps{PublicPool: deps.PublicPool, InstanceLimits: a.instanceLimits})
+	a.network = vpc.New(a.cloud, vpc.Deps{PublicPool: deps.PublicPool, IPv6Pool: deps.IPv6Pool, InstanceLimits: a.instanceLimits})
 	return a
 }
 

@@ -37,6 +37,8 @@ const (
 	FeatureClientVPN = "client-vpn"
 	// FeatureLAN: the agent connects local network interfaces to LANs.
 	FeatureLAN = "lan"
+	// FeatureIPv6: the host carries IPv6 for interfaces of dual-stack subnets.
+	FeatureIPv6 = "ipv6"
 	// FeatureVerifiedImports: the agent verifies the checksums of imported disks, and imports uploaded files.
 	FeatureVerifiedImports = "verified-imports"
 	// FeatureOVADisks: the agent imports every disk of an OVA, and reports its descriptor.

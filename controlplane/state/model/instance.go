@@ -21,7 +21,7 @@ type MetadataOptions struct {
 	HopLimit     int    // 1 to 64
 	HTTPEndpoint string // enabled or disabled
 	InstanceTags string // enabled or disabled
-	HTTPIPv6     string // disabled
+	HTTPIPv6     string // disabled or, from schema 11, enabled
 }
 
 // Outcome is what the end of a boot makes of its instance: a guest that powered
@@ -85,9 +85,11 @@ type Instance struct {
 	HostPrivateDNS string // private DNS name, without the domain
 	// Hostname is how it is named: ip-name or resource-name. Empty, in rows of before there
 	// were others, is ip-name, and ARecord the subnet's.
-	Hostname  string
-	ARecord   bool // its resource name leads to its address
-	Placement Placement
+	Hostname string
+	ARecord  bool // its resource name leads to its address
+	// AAAARecord means that its resource name also resolves to the first IPv6 address of its primary interface.
+	AAAARecord bool `since:"11"`
+	Placement  Placement
 	// CPUClass is what its type had at its latest start.
 	CPUClass CPUClass `since:"10"`
 	// Firmware is what its guests start by, for good; none is a BIOS.

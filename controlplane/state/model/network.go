@@ -26,6 +26,8 @@ type VPC struct {
 	Secondary    []CIDRBlock // in the order they were associated
 	Created      time.Time
 	Tags         Tags
+
+	IPv6Blocks []IPv6Block `since:"11"` // in the order they were associated
 }
 
 // CIDRBlock is a secondary block of a VPC.
@@ -61,6 +63,11 @@ type Subnet struct {
 	Tags     Tags
 
 	LAN SubnetLAN `since:"10"`
+
+	IPv6       IPv6Block `since:"11"` // zero if the subnet has no IPv6 block
+	AssignIPv6 bool      `since:"11"` // AssignIpv6AddressOnCreation
+	AAAARecord bool      `since:"11"` // EnableResourceNameDnsAAAARecord
+	DNS64      bool      `since:"11"` // EnableDns64; only stored, because every interface has an IPv4 address too
 }
 
 // Route is an entry of a route table. It has exactly one of Destination, IPv6Destination and PrefixList.
@@ -201,6 +208,10 @@ type Interface struct {
 	// LAN is the ID of the LAN that the interface is on instead of its VPC: it is a local network interface. The
 	// attachment decides that, and it lasts as long as the attachment.
 	LAN string `since:"10"`
+
+	IPv6         []IPv6Address  `since:"11"` // in the order they were assigned
+	IPv6Prefixes []netip.Prefix `since:"11"` // delegated /80s
+	PrimaryIPv6  bool           `since:"11"` // the first of IPv6 is the primary address, which cannot be unassigned
 }
 
 // Leaving is how an interface is to leave a guest.
@@ -378,7 +389,7 @@ type PrefixList struct {
 	Created    time.Time
 	Tags       Tags
 	State      string `since:"2"` // of the last change, as EC2 has it; empty is not known
-	IPv6       bool   `since:"9"` // the entries are IPv6 blocks, which match nothing
+	IPv6       bool   `since:"9"` // the entries are IPv6 blocks
 }
 
 // FlowLog writes down what flows at interfaces, in EC2's format, on the hosts where they are.
@@ -401,7 +412,7 @@ type FlowLog struct {
 	CrossAccountRole string `since:"2"`
 }
 
-// EgressOnlyGateway is only for IPv6, which Mica does not carry. Routes can name it, but no packet reaches it.
+// EgressOnlyGateway lets a VPC's interfaces open IPv6 connections to the outside, and accepts none from there.
 type EgressOnlyGateway struct {
 	ID string // eigw-...
 	Owned

@@ -326,7 +326,7 @@ var (
 
 	// DefaultNetworks are by Key(account, region).
 	DefaultNetworks  = Define("default_networks", func(r *model.DefaultNetwork) string { return r.ID })
-	VPCs             = Define("vpcs", func(r *model.VPC) string { return r.ID }, by("account", func(r *model.VPC) string { return r.Account }))
+	VPCs             = Define("vpcs", func(r *model.VPC) string { return r.ID }, by("account", func(r *model.VPC) string { return r.Account }), Index[model.VPC]{Name: "ipv6", Unique: true, Keys: vpcIPv6Blocks})
 	Subnets          = Define("subnets", func(r *model.Subnet) string { return r.ID }, by("account", func(r *model.Subnet) string { return r.Account }), by("vpc", func(r *model.Subnet) string { return r.VPC }), unique("vni", subnetVNI))
 	RouteTables      = Define("route_tables", func(r *model.RouteTable) string { return r.ID }, by("account", func(r *model.RouteTable) string { return r.Account }), by("vpc", func(r *model.RouteTable) string { return r.VPC }))
 	InternetGateways = Define("internet_gateways", func(r *model.InternetGateway) string { return r.ID }, by("account", func(r *model.InternetGateway) string { return r.Account }), by("vpc", func(r *model.InternetGateway) string { return r.VPC }))
@@ -434,6 +434,8 @@ var (
 		Index[model.Interface]{Name: "group", Keys: func(r *model.Interface) []string { return r.Groups }},
 		Index[model.Interface]{Name: "address", Unique: true, Keys: interfaceAddresses},
 		Index[model.Interface]{Name: "public", Unique: true, Keys: interfacePublics},
+		Index[model.Interface]{Name: "ipv6", Unique: true, Keys: interfaceIPv6},
+		Index[model.Interface]{Name: "ipv6_lan_id", Unique: true, Keys: interfaceLANIDs},
 		unique("mac", func(r *model.Interface) string { return Key(r.VPC, r.MAC) }))
 )
 

@@ -15,6 +15,8 @@ import (
 type Deps struct {
 	// PublicPool is the range of public addresses.
 	PublicPool netip.Prefix
+	// IPv6Pool is the range of the VPCs' IPv6 blocks. If it is zero, they are unique local addresses.
+	IPv6Pool netip.Prefix
 	// InstanceLimits returns the limits of an instance type, or nil if the type is not on offer.
 	InstanceLimits func(instanceType string) *InstanceLimits
 }

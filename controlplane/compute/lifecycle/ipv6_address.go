@@ -1,0 +1,147 @@
+package lifecycle
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// The reasons why an interface cannot get an IPv6 address or prefix.
+var (
+	ErrIPv6OutsideSubnet = errors.New("it is not in the subnet's IPv6 CIDR block")
+	ErrIPv6Reserved      = errors.New("it is in the subnet's reserved address range")
+	ErrIPv6InUse         = errors.New("it is in use")
+	ErrNoIPv6            = errors.New("no IPv6 address is available")
+)
+
+// pickAttempts bounds the search in one free range. Only a range that is nearly full needs more than one attempt.
+const pickAttempts = 256
+
+// AddIPv6Address appends an IPv6 address of the subnet to an interface, which the caller then stores. If wanted is the
+// zero Addr, the address is random. The errors wrap those above.
+func AddIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, wanted netip.Addr) error {
+	if wanted.IsValid() {
+		a := model.IPv6Address{IP: wanted, Chosen: true}
+		if err := checkIPv6Address(r, s, eni, a); err != nil {
+			return fmt.Errorf("address %s cannot be assigned, because %w", wanted, err)
+		}
+		eni.IPv6 = append(slices.Clip(eni.IPv6), a)
+		return nil
+	}
+	for _, free := range unreservedIPv6(r, s) {
+		for range pickAttempts {
+			// By reserving the rest of a subnet, a user can decide a "random" address.
+			a := model.IPv6Address{IP: RandomIPv6(free), Chosen: free.Bits() > model.IPv6PrefixBits}
+			if checkIPv6Address(r, s, eni, a) == nil {
+				eni.IPv6 = append(slices.Clip(eni.IPv6), a)
+				return nil
+			}
+		}
+	}
+	return fmt.Errorf("%w in subnet %s", ErrNoIPv6, s.ID)
+}
+
+// AddIPv6Prefix is AddIPv6Address for a /80. A random prefix comes from the subnet's prefix reservations if possible.
+func AddIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, wanted netip.Prefix) error {
+	if wanted.IsValid() {
+		if err := checkIPv6Prefix(r, s, eni, wanted); err != nil {
+			return fmt.Errorf("prefix %s cannot be assigned, because %w", wanted, err)
+		}
+		eni.IPv6Prefixes = append(slices.Clip(eni.IPv6Prefixes), wanted)
+		return nil
+	}
+	var ranges []netip.Prefix
+	for reservation := range store.CIDRReservations.By(r, "subnet", s.ID) {
+		if reservation.Type == "prefix" && reservation.CIDR.Addr().Is6() {
+			ranges = append(ranges, reservation.CIDR)
+		}
+	}
+	for _, free := range append(ranges, unreservedIPv6(r, s)...) {
+		for n := 0; n < pickAttempts && free.Bits() <= model.IPv6PrefixBits; n++ {
+			if p := netip.PrefixFrom(RandomIPv6(free), model.IPv6PrefixBits).Masked(); checkIPv6Prefix(r, s, eni, p) == nil {
+				eni.IPv6Prefixes = append(slices.Clip(eni.IPv6Prefixes), p)
+				return nil
+			}
+		}
+	}
+	return fmt.Errorf("%w for a prefix in subnet %s", ErrNoIPv6, s.ID)
+}
+
+func checkIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, a model.IPv6Address) error {
+	switch {
+	case !s.IPv6.CIDR.Contains(a.IP):
+		return ErrIPv6OutsideSubnet
+	case slices.Contains(reservedIPv6(s), a.IP):
+		return ErrIPv6Reserved
+	case store.InterfaceWithIPv6(r, a.IP) != nil, store.LANIDInUse(r, a.LANID()),
+		store.Strays.Has(r, "address", store.Key(s.ID, a.IP.String())),
+		store.Strays.Has(r, "address", store.Key(s.ID, netip.PrefixFrom(a.IP, model.IPv6PrefixBits).Masked().String())),
+		slices.Contains(eni.IPv6Addrs(), a.IP),
+		slices.ContainsFunc(eni.IPv6Prefixes, func(p netip.Prefix) bool { return p.Contains(a.IP) }):
+		return ErrIPv6InUse
+	}
+	return nil
+}
+
+func checkIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, p netip.Prefix) error {
+	switch {
+	case !s.IPv6.CIDR.Contains(p.Addr()):
+		return ErrIPv6OutsideSubnet
+	case slices.ContainsFunc(reservedIPv6(s), p.Contains):
+		return ErrIPv6Reserved
+	case store.IPv6PrefixInUse(r, p), store.Strays.Has(r, "address", store.Key(s.ID, p.String())),
+		slices.Contains(eni.IPv6Prefixes, p), slices.ContainsFunc(eni.IPv6Addrs(), p.Contains):
+		return ErrIPv6InUse
+	}
+	return nil
+}
+
+// reservedIPv6 returns the first four addresses of a subnet and the last, which EC2 does not assign.
+func reservedIPv6(s *model.Subnet) []netip.Addr {
+	first := s.IPv6.CIDR.Addr()
+	last := first.As16()
+	for i := model.IPv6SubnetBits / 8; i < len(last); i++ {
+		last[i] = 0xff
+	}
+	return []netip.Addr{first, first.Next(), first.Next().Next(), first.Next().Next().Next(), netip.AddrFrom16(last)}
+}
+
+// unreservedIPv6 returns the parts of a subnet's IPv6 block that no CIDR reservation covers, the largest first.
+func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
+	if !s.DualStack() {
+		return nil
+	}
+	var reserved []netip.Prefix
+	for reservation := range store.CIDRReservations.By(r, "subnet", s.ID) {
+		reserved = append(reserved, reservation.CIDR)
+	}
+	var free []netip.Prefix
+	for queue := []netip.Prefix{s.IPv6.CIDR}; len(queue) > 0; queue = queue[1:] {
+		p := queue[0]
+		i := slices.IndexFunc(reserved, p.Overlaps)
+		if i < 0 {
+			free = append(free, p)
+		} else if reserved[i].Bits() > p.Bits() { // reservations do not overlap, so none contains p
+			upper := p.Addr().As16()
+			upper[p.Bits()/8] |= 0x80 >> (p.Bits() % 8)
+			queue = append(queue, netip.PrefixFrom(p.Addr(), p.Bits()+1), netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1))
+		}
+	}
+	return free
+}
+
+// RandomIPv6 returns a random address in an IPv6 range.
+func RandomIPv6(p netip.Prefix) netip.Addr {
+	var out [16]byte
+	rand.Read(out[:])
+	for i, b := range p.Addr().As16() {
+		host := byte(0xff) >> min(max(p.Bits()-8*i, 0), 8)
+		out[i] = b&^host | out[i]&host
+	}
+	return netip.AddrFrom16(out)
+}
