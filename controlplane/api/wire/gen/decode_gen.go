@@ -203,6 +203,38 @@ func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) DecodeQuery(d *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AssignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Ipv6PrefixCount":
+			v.Ipv6PrefixCount = d.Int(k, 32)
+		case "Ipv6Prefix":
+			v.Ipv6Prefixes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv6Prefixes = append(v.Ipv6Prefixes, *e)
+				}
+			}
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "Ipv6Addresses":
+			v.Ipv6Addresses = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv6Addresses = append(v.Ipv6Addresses, *e)
+				}
+			}
+		case "Ipv6AddressCount":
+			v.Ipv6AddressCount = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.NetworkInterfaceId != nil, n, "NetworkInterfaceId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -343,6 +375,26 @@ func (v *AssociateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		}
 	}
 	d.Require(v.RouteTableId != nil, n, "RouteTableId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AssociateSubnetCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Ipv6IpamPoolId":
+			v.Ipv6IpamPoolId = d.String(k)
+		case "Ipv6NetmaskLength":
+			v.Ipv6NetmaskLength = d.Int(k, 32)
+		case "SubnetId":
+			v.SubnetId = d.String(k)
+		case "Ipv6CidrBlock":
+			v.Ipv6CidrBlock = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SubnetId != nil, n, "SubnetId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -4571,6 +4623,38 @@ func (v *DescribeInternetGatewaysRequest) DecodeQuery(d *query.Decoder, n *query
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeIpv6PoolsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PoolId":
+			v.PoolIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.PoolIds = append(v.PoolIds, *e)
+				}
+			}
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeKeyPairsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6377,6 +6461,20 @@ func (v *DisassociateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DisassociateSubnetCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationId":
+			v.AssociationId = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AssociationId != nil, n, "AssociationId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DisassociateVpcCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -7178,6 +7276,27 @@ func (v *GetAllowedImagesSettingsRequest) DecodeQuery(d *query.Decoder, n *query
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetAssociatedIpv6PoolCidrsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "PoolId":
+			v.PoolId = d.String(k)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 1000)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.PoolId != nil, n, "PoolId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -12339,6 +12458,34 @@ func (v *TransitGatewayConfigurationInputStructure) DecodeQuery(d *query.Decoder
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *UnassignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Ipv6Prefix":
+			v.Ipv6Prefixes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv6Prefixes = append(v.Ipv6Prefixes, *e)
+				}
+			}
+		case "NetworkInterfaceId":
+			v.NetworkInterfaceId = d.String(k)
+		case "Ipv6Addresses":
+			v.Ipv6Addresses = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.Ipv6Addresses = append(v.Ipv6Addresses, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.NetworkInterfaceId != nil, n, "NetworkInterfaceId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -12815,6 +12962,12 @@ func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) Idempotency() (toke
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AssignIpv6AddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssignIpv6AddressesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -12861,6 +13014,12 @@ func (v *AssociateRouteTableRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *AssociateRouteTableRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AssociateSubnetCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AssociateSubnetCidrBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AssociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -14531,6 +14690,14 @@ func (v *DescribeInternetGatewaysRequest) AsksDryRun() (asked, has bool) {
 func (v *DescribeInternetGatewaysRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeIpv6PoolsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeIpv6PoolsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeKeyPairsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -15109,6 +15276,14 @@ func (v *DisassociateRouteTableRequest) AsksDryRun() (asked, has bool) {
 func (v *DisassociateRouteTableRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DisassociateSubnetCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DisassociateSubnetCidrBlockRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DisassociateVpcCidrBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -15261,6 +15436,16 @@ func (v *GetAllowedImagesSettingsRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *GetAllowedImagesSettingsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetAssociatedIpv6PoolCidrsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetAssociatedIpv6PoolCidrsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetCapacityReservationUsageRequest) AsksDryRun() (asked, has bool) {
@@ -16155,6 +16340,12 @@ func (v *TerminateInstancesRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *TerminateInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UnassignIpv6AddressesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UnassignIpv6AddressesRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnassignPrivateIpAddressesRequest) AsksDryRun() (asked, has bool) { return false, false }

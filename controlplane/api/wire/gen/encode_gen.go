@@ -384,6 +384,29 @@ func (v *ApplySecurityGroupsToClientVpnTargetNetworkResult) AppendXML(b []byte) 
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *AssignIpv6AddressesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AssignedIpv6Addresses != nil {
+		b = append(b, "<assignedIpv6Addresses>"...)
+		for _, e := range v.AssignedIpv6Addresses {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</assignedIpv6Addresses>"...)
+	}
+	if v.AssignedIpv6Prefixes != nil {
+		b = append(b, "<assignedIpv6PrefixSet>"...)
+		for _, e := range v.AssignedIpv6Prefixes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</assignedIpv6PrefixSet>"...)
+	}
+	b = xmlenc.String(b, "<networkInterfaceId>", v.NetworkInterfaceId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AssignPrivateIpAddressesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -466,6 +489,20 @@ func (v *AssociateRouteTableResult) AppendXML(b []byte) []byte {
 		b = v.AssociationState.AppendXML(b)
 		b = append(b, "</associationState>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AssociateSubnetCidrBlockResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ipv6CidrBlockAssociation != nil {
+		b = append(b, "<ipv6CidrBlockAssociation>"...)
+		b = v.Ipv6CidrBlockAssociation.AppendXML(b)
+		b = append(b, "</ipv6CidrBlockAssociation>"...)
+	}
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
 	return b
 }
 
@@ -3191,6 +3228,24 @@ func (v *DescribeInternetGatewaysResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeIpv6PoolsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ipv6Pools != nil {
+		b = append(b, "<ipv6PoolSet>"...)
+		for _, e := range v.Ipv6Pools {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ipv6PoolSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeKeyPairsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -4353,6 +4408,20 @@ func (v *DisassociateIamInstanceProfileResult) AppendXML(b []byte) []byte {
 		b = v.IamInstanceProfileAssociation.AppendXML(b)
 		b = append(b, "</iamInstanceProfileAssociation>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DisassociateSubnetCidrBlockResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ipv6CidrBlockAssociation != nil {
+		b = append(b, "<ipv6CidrBlockAssociation>"...)
+		b = v.Ipv6CidrBlockAssociation.AppendXML(b)
+		b = append(b, "</ipv6CidrBlockAssociation>"...)
+	}
+	b = xmlenc.String(b, "<subnetId>", v.SubnetId)
 	return b
 }
 
@@ -5635,6 +5704,24 @@ func (v *GetAllowedImagesSettingsResult) AppendXML(b []byte) []byte {
 		b = append(b, "</imageCriterionSet>"...)
 	}
 	b = xmlenc.String(b, "<managedBy>", v.ManagedBy)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *GetAssociatedIpv6PoolCidrsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Ipv6CidrAssociations != nil {
+		b = append(b, "<ipv6CidrAssociationSet>"...)
+		for _, e := range v.Ipv6CidrAssociations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</ipv6CidrAssociationSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -7943,11 +8030,49 @@ func (v *Ipv4PrefixSpecificationResponse) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *Ipv6CidrAssociation) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<ipv6Cidr>", v.Ipv6Cidr)
+	b = xmlenc.String(b, "<associatedResource>", v.AssociatedResource)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *Ipv6CidrBlock) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
 	}
 	b = xmlenc.String(b, "<ipv6CidrBlock>", v.Ipv6CidrBlock)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *Ipv6Pool) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<poolId>", v.PoolId)
+	b = xmlenc.String(b, "<description>", v.Description)
+	if v.PoolCidrBlocks != nil {
+		b = append(b, "<poolCidrBlockSet>"...)
+		for _, e := range v.PoolCidrBlocks {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</poolCidrBlockSet>"...)
+	}
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
 	return b
 }
 
@@ -10119,6 +10244,15 @@ func (v *PlacementResponse) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<groupName>", v.GroupName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PoolCidrBlock) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<poolCidrBlock>", v.Cidr)
 	return b
 }
 
@@ -12459,6 +12593,29 @@ func (v *TunnelOption) AppendXML(b []byte) []byte {
 		b = append(b, "</logOptions>"...)
 	}
 	b = xmlenc.Bool(b, "<enableTunnelLifecycleControl>", v.EnableTunnelLifecycleControl)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *UnassignIpv6AddressesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<networkInterfaceId>", v.NetworkInterfaceId)
+	if v.UnassignedIpv6Addresses != nil {
+		b = append(b, "<unassignedIpv6Addresses>"...)
+		for _, e := range v.UnassignedIpv6Addresses {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</unassignedIpv6Addresses>"...)
+	}
+	if v.UnassignedIpv6Prefixes != nil {
+		b = append(b, "<unassignedIpv6PrefixSet>"...)
+		for _, e := range v.UnassignedIpv6Prefixes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</unassignedIpv6PrefixSet>"...)
+	}
 	return b
 }
 

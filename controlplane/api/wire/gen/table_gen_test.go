@@ -428,6 +428,18 @@ var table = wiretest.Table{
 	"ModifySubnetAttribute": func() (query.Decodable, protocol.Output) {
 		return new(gen.ModifySubnetAttributeRequest), new(gen.ModifySubnetAttributeResult)
 	},
+	"AssociateSubnetCidrBlock": func() (query.Decodable, protocol.Output) {
+		return new(gen.AssociateSubnetCidrBlockRequest), new(gen.AssociateSubnetCidrBlockResult)
+	},
+	"DisassociateSubnetCidrBlock": func() (query.Decodable, protocol.Output) {
+		return new(gen.DisassociateSubnetCidrBlockRequest), new(gen.DisassociateSubnetCidrBlockResult)
+	},
+	"DescribeIpv6Pools": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeIpv6PoolsRequest), new(gen.DescribeIpv6PoolsResult)
+	},
+	"GetAssociatedIpv6PoolCidrs": func() (query.Decodable, protocol.Output) {
+		return new(gen.GetAssociatedIpv6PoolCidrsRequest), new(gen.GetAssociatedIpv6PoolCidrsResult)
+	},
 	"CreateRouteTable": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateRouteTableRequest), new(gen.CreateRouteTableResult)
 	},
@@ -676,6 +688,12 @@ var table = wiretest.Table{
 	},
 	"UnassignPrivateIpAddresses": func() (query.Decodable, protocol.Output) {
 		return new(gen.UnassignPrivateIpAddressesRequest), new(gen.UnassignPrivateIpAddressesResult)
+	},
+	"AssignIpv6Addresses": func() (query.Decodable, protocol.Output) {
+		return new(gen.AssignIpv6AddressesRequest), new(gen.AssignIpv6AddressesResult)
+	},
+	"UnassignIpv6Addresses": func() (query.Decodable, protocol.Output) {
+		return new(gen.UnassignIpv6AddressesRequest), new(gen.UnassignIpv6AddressesResult)
 	},
 	"CreateNetworkAcl": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateNetworkAclRequest), new(gen.CreateNetworkAclResult)

@@ -242,6 +242,22 @@ type ApplySecurityGroupsToClientVpnTargetNetworkResult struct {
 	SecurityGroupIds []string `xml:"securityGroupIds>item"`
 }
 
+// AssignIpv6AddressesRequest is the structure of that name in the model.
+type AssignIpv6AddressesRequest struct {
+	Ipv6PrefixCount    *int64
+	Ipv6Prefixes       []string
+	NetworkInterfaceId *string
+	Ipv6Addresses      []string
+	Ipv6AddressCount   *int64
+}
+
+// AssignIpv6AddressesResult is the structure of that name in the model.
+type AssignIpv6AddressesResult struct {
+	AssignedIpv6Addresses []string `xml:"assignedIpv6Addresses>item"`
+	AssignedIpv6Prefixes  []string `xml:"assignedIpv6PrefixSet>item"`
+	NetworkInterfaceId    *string  `xml:"networkInterfaceId"`
+}
+
 // AssignPrivateIpAddressesRequest is the structure of that name in the model.
 type AssignPrivateIpAddressesRequest struct {
 	Ipv4Prefixes                   []string
@@ -326,6 +342,20 @@ type AssociateRouteTableRequest struct {
 type AssociateRouteTableResult struct {
 	AssociationId    *string                     `xml:"associationId"`
 	AssociationState *RouteTableAssociationState `xml:"associationState"`
+}
+
+// AssociateSubnetCidrBlockRequest is the structure of that name in the model.
+type AssociateSubnetCidrBlockRequest struct {
+	Ipv6IpamPoolId    *string
+	Ipv6NetmaskLength *int64
+	SubnetId          *string
+	Ipv6CidrBlock     *string
+}
+
+// AssociateSubnetCidrBlockResult is the structure of that name in the model.
+type AssociateSubnetCidrBlockResult struct {
+	Ipv6CidrBlockAssociation *SubnetIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociation"`
+	SubnetId                 *string                         `xml:"subnetId"`
 }
 
 // AssociateVpcCidrBlockRequest is the structure of that name in the model.
@@ -2821,6 +2851,21 @@ type DescribeInternetGatewaysResult struct {
 	NextToken        *string            `xml:"nextToken"`
 }
 
+// DescribeIpv6PoolsRequest is the structure of that name in the model.
+type DescribeIpv6PoolsRequest struct {
+	PoolIds    []string
+	NextToken  *string
+	MaxResults *int64
+	DryRun     *bool
+	Filters    []*Filter
+}
+
+// DescribeIpv6PoolsResult is the structure of that name in the model.
+type DescribeIpv6PoolsResult struct {
+	Ipv6Pools []*Ipv6Pool `xml:"ipv6PoolSet>item"`
+	NextToken *string     `xml:"nextToken"`
+}
+
 // DescribeKeyPairsRequest is the structure of that name in the model.
 type DescribeKeyPairsRequest struct {
 	KeyNames         []string
@@ -3792,6 +3837,17 @@ type DisassociateRouteTableRequest struct {
 	AssociationId *string
 }
 
+// DisassociateSubnetCidrBlockRequest is the structure of that name in the model.
+type DisassociateSubnetCidrBlockRequest struct {
+	AssociationId *string
+}
+
+// DisassociateSubnetCidrBlockResult is the structure of that name in the model.
+type DisassociateSubnetCidrBlockResult struct {
+	Ipv6CidrBlockAssociation *SubnetIpv6CidrBlockAssociation `xml:"ipv6CidrBlockAssociation"`
+	SubnetId                 *string                         `xml:"subnetId"`
+}
+
 // DisassociateVpcCidrBlockRequest is the structure of that name in the model.
 type DisassociateVpcCidrBlockRequest struct {
 	AssociationId *string
@@ -4582,6 +4638,20 @@ type GetAllowedImagesSettingsResult struct {
 	State         *string           `xml:"state"`
 	ImageCriteria []*ImageCriterion `xml:"imageCriterionSet>item"`
 	ManagedBy     *string           `xml:"managedBy"`
+}
+
+// GetAssociatedIpv6PoolCidrsRequest is the structure of that name in the model.
+type GetAssociatedIpv6PoolCidrsRequest struct {
+	PoolId     *string
+	NextToken  *string
+	MaxResults *int64
+	DryRun     *bool
+}
+
+// GetAssociatedIpv6PoolCidrsResult is the structure of that name in the model.
+type GetAssociatedIpv6PoolCidrsResult struct {
+	Ipv6CidrAssociations []*Ipv6CidrAssociation `xml:"ipv6CidrAssociationSet>item"`
+	NextToken            *string                `xml:"nextToken"`
 }
 
 // GetCapacityReservationUsageRequest is the structure of that name in the model.
@@ -5779,9 +5849,23 @@ type Ipv4PrefixSpecificationResponse struct {
 	Ipv4Prefix *string `xml:"ipv4Prefix"`
 }
 
+// Ipv6CidrAssociation is the structure of that name in the model.
+type Ipv6CidrAssociation struct {
+	Ipv6Cidr           *string `xml:"ipv6Cidr"`
+	AssociatedResource *string `xml:"associatedResource"`
+}
+
 // Ipv6CidrBlock is the structure of that name in the model.
 type Ipv6CidrBlock struct {
 	Ipv6CidrBlock *string `xml:"ipv6CidrBlock"`
+}
+
+// Ipv6Pool is the structure of that name in the model.
+type Ipv6Pool struct {
+	PoolId         *string          `xml:"poolId"`
+	Description    *string          `xml:"description"`
+	PoolCidrBlocks []*PoolCidrBlock `xml:"poolCidrBlockSet>item"`
+	Tags           []*Tag           `xml:"tagSet>item"`
 }
 
 // Ipv6PrefixSpecification is the structure of that name in the model.
@@ -7428,6 +7512,11 @@ type PlacementResponse struct {
 	GroupName *string `xml:"groupName"`
 }
 
+// PoolCidrBlock is the structure of that name in the model.
+type PoolCidrBlock struct {
+	Cidr *string `xml:"poolCidrBlock"`
+}
+
 // PortRange is the structure of that name in the model.
 type PortRange struct {
 	From *int64 `xml:"from"`
@@ -8947,6 +9036,20 @@ type TunnelOption struct {
 	StartupAction                *string                                `xml:"startupAction"`
 	LogOptions                   *VpnTunnelLogOptions                   `xml:"logOptions"`
 	EnableTunnelLifecycleControl *bool                                  `xml:"enableTunnelLifecycleControl"`
+}
+
+// UnassignIpv6AddressesRequest is the structure of that name in the model.
+type UnassignIpv6AddressesRequest struct {
+	Ipv6Prefixes       []string
+	NetworkInterfaceId *string
+	Ipv6Addresses      []string
+}
+
+// UnassignIpv6AddressesResult is the structure of that name in the model.
+type UnassignIpv6AddressesResult struct {
+	NetworkInterfaceId      *string  `xml:"networkInterfaceId"`
+	UnassignedIpv6Addresses []string `xml:"unassignedIpv6Addresses>item"`
+	UnassignedIpv6Prefixes  []string `xml:"unassignedIpv6PrefixSet>item"`
 }
 
 // UnassignPrivateIpAddressesRequest is the structure of that name in the model.
