@@ -45,7 +45,9 @@ type Host struct {
 	// Unlocked says that the kernel's bridges (before Linux 5.18) do not hold a port to its MAC:
 	// rules do then, one a port.
 	Unlocked bool
-	VPCs     []VPC
+	// NoIPv6 says that the kernel cannot filter IPv6. VPCs are then planned without their IPv6 blocks.
+	NoIPv6 bool
+	VPCs   []VPC
 }
 
 // VPC is one VPC as far as this host needs to know it.
@@ -202,9 +204,10 @@ type Group struct {
 	ID      string // sg-...
 	Ingress []Rule
 	Egress  []Rule
-	// Members are all IPv4 and IPv6 addresses of the VPC in the group, on whatever host. A delegated
-	// prefix is listed as its first address.
+	// Members are all IPv4 and IPv6 addresses of the VPC in the group, on whatever host.
 	Members []netip.Addr
+	// Prefixes6 are the delegated prefixes of the group's interfaces, on whatever host.
+	Prefixes6 []netip.Prefix
 	// VPC is the peered one that the group is of; empty for this one. Of such a group
 	// there are members alone.
 	VPC string
