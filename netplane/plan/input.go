@@ -61,12 +61,14 @@ type VPC struct {
 	// Groups has every group that an interface here is in, or that a rule of such a
 	// group names.
 	Groups          []Group
-	PrefixLists     []PrefixList // that rules of Groups name
-	ACLs            []ACL        // of the subnets; one that is not here allows all
-	Peerings        []Peering    // that are active
-	InternetGateway bool         // public addresses work: 1:1 NAT
-	LogFlows        bool         // what is tracked is counted, and what is dropped is shown to NFLOG
-	DNS             bool         // the resolver answers at the VPC's base + 2 and 169.254.169.253
+	PrefixLists     []PrefixList  // that rules of Groups name
+	ACLs            []ACL         // of the subnets; one that is not here allows all
+	Peerings        []Peering     // that are active
+	Forwarders      []Forwarder   // on any host
+	ServiceLinks    []ServiceLink // of the endpoint nodes here
+	InternetGateway bool          // public addresses work: 1:1 NAT
+	LogFlows        bool          // what is tracked is counted, and what is dropped is shown to NFLOG
+	DNS             bool          // the resolver answers at the VPC's base + 2 and 169.254.169.253
 }
 
 // Subnet is one subnet. Router is its first usable address when left invalid.

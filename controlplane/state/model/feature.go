@@ -10,7 +10,11 @@ const (
 	FeatureBalancer      = "load-balancer" // it has HAProxy
 	// FeatureBalancerRewrites: its load balancer nodes know regular expressions, transforms and the attributes in Settings.
 	FeatureBalancerRewrites = "load-balancer-rewrites"
-	FeatureCeph             = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
+	// FeatureClientAddress: its nodes can keep their clients' addresses, and it returns its guests' replies to such nodes.
+	FeatureClientAddress = "client-address"
+	// FeaturePrivateLink: it connects the nodes of interface endpoints to those of load balancers.
+	FeaturePrivateLink = "privatelink"
+	FeatureCeph        = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
 	// FeatureHardware: guests get their Boot's Hardware.
 	FeatureHardware = "guest-hardware"
 	// FeaturePeripherals: guests get their Hardware's Peripherals, and the agent recognizes ISO files.

@@ -325,6 +325,10 @@ type NATGateway struct {
 	Rescued time.Time `since:"5"`
 
 	Endpoint string `since:"9"` // the VPC endpoint of a row of the table EndpointNodes
+	// ServiceBalancer is the ARN of the load balancer that a node of a PrivateLink endpoint leads to, and LinkAddress is that
+	// load balancer's address on the link between them.
+	ServiceBalancer string     `since:"11"`
+	LinkAddress     netip.Addr `since:"11"`
 
 	ClientVPN string `since:"11"` // the Client VPN endpoint of a row of the table ClientVPNNodes
 }

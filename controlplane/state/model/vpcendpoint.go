@@ -13,7 +13,7 @@ type VPCEndpoint struct {
 	ID string // vpce-...
 	Owned
 	VPC        string
-	Service    string // the Name of an EndpointService
+	Service    string // the Name of an EndpointService, or the ID of a VPCEndpointService
 	Gateway    bool   // false is an interface endpoint
 	Policy     string // JSON; empty allows everything
 	PrivateDNS bool
@@ -22,6 +22,7 @@ type VPCEndpoint struct {
 	Deleting   bool     // the row is removed with its last node
 	Created    time.Time
 	Tags       Tags
+	Acceptance string `since:"11"` // by the owner of a VPCEndpointService, such as AcceptancePending
 }
 
 // KindVPCEndpoint is the Kind of the network interfaces of an interface endpoint.
@@ -80,8 +81,12 @@ func ownService(name string) EndpointService {
 	return EndpointService{Name: name, Signs: name, Interface: true, Gateway: true}
 }
 
-// EndpointServiceNamed returns the service with the given Name, or the zero value.
+// EndpointServiceNamed returns the service with the given Name, or the zero value. The ID of a VPCEndpointService is a
+// Name too. Such a service signs nothing, so its endpoints admit no API request.
 func EndpointServiceNamed(name string) EndpointService {
+	if isServiceID(name) {
+		return EndpointService{Name: name, Interface: true}
+	}
 	if i := slices.IndexFunc(EndpointServices, func(s EndpointService) bool { return s.Name == name }); i >= 0 {
 		return EndpointServices[i]
 	}
@@ -90,6 +95,9 @@ func EndpointServiceNamed(name string) EndpointService {
 
 // ServiceName returns the name in the API, such as com.amazonaws.eu-west-1.ssm.
 func (s EndpointService) ServiceName(region string) string {
+	if isServiceID(s.Name) {
+		return "com.amazonaws.vpce." + region + "." + s.Name
+	}
 	if s.Global {
 		return "com.amazonaws." + s.Name
 	}
