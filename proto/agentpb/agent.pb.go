@@ -225,7 +225,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57, 0}
+	return file_agent_proto_rawDescGZIP(), []int{59, 0}
 }
 
 type NATStatus_State int32
@@ -271,7 +271,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81, 0}
+	return file_agent_proto_rawDescGZIP(), []int{83, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -319,7 +319,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{85, 0}
 }
 
 type VolumeStatus_State int32
@@ -368,7 +368,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85, 0}
+	return file_agent_proto_rawDescGZIP(), []int{87, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -421,7 +421,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86, 0}
+	return file_agent_proto_rawDescGZIP(), []int{88, 0}
 }
 
 type Measurements struct {
@@ -3369,10 +3369,11 @@ type NATGateway struct {
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Interface     *Interface             `protobuf:"bytes,2,opt,name=interface,proto3" json:"interface,omitempty"`
 	Deleted       bool                   `protobuf:"varint,170,opt,name=deleted,proto3" json:"deleted,omitempty"`
-	Endpoint      bool                   `protobuf:"varint,410,opt,name=endpoint,proto3" json:"endpoint,omitempty"`                         // it is an instance connect endpoint: OpenTunnel begins connections there
-	Balancer      *Balancer              `protobuf:"bytes,600,opt,name=balancer,proto3" json:"balancer,omitempty"`                          // it is a node of this load balancer
-	ClientVpn     *ClientVPN             `protobuf:"bytes,1060,opt,name=client_vpn,json=clientVpn,proto3" json:"client_vpn,omitempty"`      // with endpoint: it runs this VPN server. Only for hosts with the feature "client-vpn"
-	VpcEndpoint   string                 `protobuf:"bytes,900,opt,name=vpc_endpoint,json=vpcEndpoint,proto3" json:"vpc_endpoint,omitempty"` // with endpoint: it is a node of this VPC endpoint, and serves the API on port 443
+	Endpoint      bool                   `protobuf:"varint,410,opt,name=endpoint,proto3" json:"endpoint,omitempty"`                          // it is an instance connect endpoint: OpenTunnel begins connections there
+	Balancer      *Balancer              `protobuf:"bytes,600,opt,name=balancer,proto3" json:"balancer,omitempty"`                           // it is a node of this load balancer
+	ClientVpn     *ClientVPN             `protobuf:"bytes,1060,opt,name=client_vpn,json=clientVpn,proto3" json:"client_vpn,omitempty"`       // with endpoint: it runs this VPN server. Only for hosts with the feature "client-vpn"
+	VpcEndpoint   string                 `protobuf:"bytes,900,opt,name=vpc_endpoint,json=vpcEndpoint,proto3" json:"vpc_endpoint,omitempty"`  // with endpoint: it is a node of this VPC endpoint, and serves the API on port 443
+	ServiceLink   *ServiceLink           `protobuf:"bytes,1080,opt,name=service_link,json=serviceLink,proto3" json:"service_link,omitempty"` // with endpoint: it is a node of a PrivateLink endpoint
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3454,6 +3455,13 @@ func (x *NATGateway) GetVpcEndpoint() string {
 		return x.VpcEndpoint
 	}
 	return ""
+}
+
+func (x *NATGateway) GetServiceLink() *ServiceLink {
+	if x != nil {
+		return x.ServiceLink
+	}
+	return nil
 }
 
 // ClientVPN describes the server of a Client VPN endpoint. Its node reports a NodeStatus with only an id and a failure.
@@ -3877,6 +3885,7 @@ type Balancer struct {
 	Listeners     []*Balancer_Listener    `protobuf:"bytes,3,rep,name=listeners,proto3" json:"listeners,omitempty"`
 	Groups        []*Balancer_TargetGroup `protobuf:"bytes,4,rep,name=groups,proto3" json:"groups,omitempty"`
 	Peers         map[string]string       `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // the hosts of its other nodes: address and port of their tunnels, by id
+	PrivateIp     string                  `protobuf:"bytes,1080,opt,name=private_ip,json=privateIp,proto3" json:"private_ip,omitempty"`                                               // of this node; set if a group has keeps_client
 	DualStack     bool                    `protobuf:"varint,1020,opt,name=dual_stack,json=dualStack,proto3" json:"dual_stack,omitempty"`                                              // it also listens on IPv6; needs the feature ipv6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3947,11 +3956,148 @@ func (x *Balancer) GetPeers() map[string]string {
 	return nil
 }
 
+func (x *Balancer) GetPrivateIp() string {
+	if x != nil {
+		return x.PrivateIp
+	}
+	return ""
+}
+
 func (x *Balancer) GetDualStack() bool {
 	if x != nil {
 		return x.DualStack
 	}
 	return false
+}
+
+// ServiceLink leads from the node of an interface endpoint to a load balancer's node on the same host.
+type ServiceLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Node          string                 `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`          // the interface of that node; empty unless the service's owner has accepted the endpoint
+	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`    // of the load balancer on the link
+	Filtered      bool                   `protobuf:"varint,3,opt,name=filtered,proto3" json:"filtered,omitempty"` // the inbound rules of the load balancer's security groups apply
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ServiceLink) Reset() {
+	*x = ServiceLink{}
+	mi := &file_agent_proto_msgTypes[37]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ServiceLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ServiceLink) ProtoMessage() {}
+
+func (x *ServiceLink) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[37]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ServiceLink.ProtoReflect.Descriptor instead.
+func (*ServiceLink) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{37}
+}
+
+func (x *ServiceLink) GetNode() string {
+	if x != nil {
+		return x.Node
+	}
+	return ""
+}
+
+func (x *ServiceLink) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *ServiceLink) GetFiltered() bool {
+	if x != nil {
+		return x.Filtered
+	}
+	return false
+}
+
+// Forwarder is a load balancer's node that sends packets with its clients' addresses.
+type Forwarder struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"` // of its interface
+	SubnetId      string                 `protobuf:"bytes,2,opt,name=subnet_id,json=subnetId,proto3" json:"subnet_id,omitempty"`
+	PrivateIp     string                 `protobuf:"bytes,3,opt,name=private_ip,json=privateIp,proto3" json:"private_ip,omitempty"`
+	Groups        []string               `protobuf:"bytes,4,rep,name=groups,proto3" json:"groups,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Forwarder) Reset() {
+	*x = Forwarder{}
+	mi := &file_agent_proto_msgTypes[38]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Forwarder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Forwarder) ProtoMessage() {}
+
+func (x *Forwarder) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[38]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Forwarder.ProtoReflect.Descriptor instead.
+func (*Forwarder) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{38}
+}
+
+func (x *Forwarder) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Forwarder) GetSubnetId() string {
+	if x != nil {
+		return x.SubnetId
+	}
+	return ""
+}
+
+func (x *Forwarder) GetPrivateIp() string {
+	if x != nil {
+		return x.PrivateIp
+	}
+	return ""
+}
+
+func (x *Forwarder) GetGroups() []string {
+	if x != nil {
+		return x.Groups
+	}
+	return nil
 }
 
 // NodeStatus is what a node of a load balancer has found.
@@ -3967,7 +4113,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3979,7 +4125,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3992,7 +4138,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -4061,7 +4207,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4073,7 +4219,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4086,7 +4232,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -4304,7 +4450,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4316,7 +4462,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4329,7 +4475,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -4382,7 +4528,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4394,7 +4540,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4407,7 +4553,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -4561,7 +4707,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4573,7 +4719,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4586,7 +4732,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -4649,7 +4795,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4661,7 +4807,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4674,7 +4820,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Volume) GetId() string {
@@ -4835,7 +4981,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4847,7 +4993,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4860,7 +5006,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -4887,7 +5033,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4899,7 +5045,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4912,7 +5058,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -4934,7 +5080,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4946,7 +5092,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4959,7 +5105,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -5004,7 +5150,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5016,7 +5162,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5029,7 +5175,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Snapshot) GetId() string {
@@ -5133,7 +5279,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5145,7 +5291,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5158,7 +5304,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Import) GetUrl() string {
@@ -5274,7 +5420,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5286,7 +5432,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5299,7 +5445,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -5360,7 +5506,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5372,7 +5518,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5385,7 +5531,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Export) GetId() string {
@@ -5449,7 +5595,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5461,7 +5607,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5474,7 +5620,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -5512,7 +5658,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5524,7 +5670,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5537,7 +5683,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Line) GetId() string {
@@ -5579,7 +5725,8 @@ type VPC struct {
 	Names           []*Name                `protobuf:"bytes,8,rep,name=names,proto3" json:"names,omitempty"`   // private names of the VPC's interfaces
 	Flat            bool                   `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`  // they are the neighbours' instead
 	Acls            []*ACL                 `protobuf:"bytes,20,rep,name=acls,proto3" json:"acls,omitempty"`
-	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"` // active ones
+	Peerings        []*Peering             `protobuf:"bytes,21,rep,name=peerings,proto3" json:"peerings,omitempty"`       // active ones
+	Forwarders      []*Forwarder           `protobuf:"bytes,1080,rep,name=forwarders,proto3" json:"forwarders,omitempty"` // on all hosts, sorted by id
 	Dhcp            *DHCPOptions           `protobuf:"bytes,30,opt,name=dhcp,proto3" json:"dhcp,omitempty"`
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
 	// zones are those that its resolver answers from. Only hosts with the feature "hosted-zones" get their RecordSets.
@@ -5594,7 +5741,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5606,7 +5753,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5619,7 +5766,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *VPC) GetId() string {
@@ -5692,6 +5839,13 @@ func (x *VPC) GetPeerings() []*Peering {
 	return nil
 }
 
+func (x *VPC) GetForwarders() []*Forwarder {
+	if x != nil {
+		return x.Forwarders
+	}
+	return nil
+}
+
 func (x *VPC) GetDhcp() *DHCPOptions {
 	if x != nil {
 		return x.Dhcp
@@ -5738,7 +5892,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5750,7 +5904,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5763,7 +5917,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *ACL) GetId() string {
@@ -5801,7 +5955,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5813,7 +5967,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5826,7 +5980,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -5884,7 +6038,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5896,7 +6050,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5909,7 +6063,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Peering) GetId() string {
@@ -5959,7 +6113,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5971,7 +6125,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5984,7 +6138,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *HostedZone) GetId() string {
@@ -6029,7 +6183,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6041,7 +6195,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6054,7 +6208,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -6145,7 +6299,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6157,7 +6311,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6170,7 +6324,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *PrefixList) GetId() string {
@@ -6213,7 +6367,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6225,7 +6379,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6238,7 +6392,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Name) GetHost() string {
@@ -6315,7 +6469,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6327,7 +6481,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6340,7 +6494,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *FlowLog) GetId() string {
@@ -6410,7 +6564,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6422,7 +6576,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6435,7 +6589,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -6467,7 +6621,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6479,7 +6633,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6492,7 +6646,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -6541,7 +6695,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6553,7 +6707,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6566,7 +6720,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -6605,7 +6759,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6617,7 +6771,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6630,7 +6784,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -6689,7 +6843,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6701,7 +6855,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6714,7 +6868,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -6769,7 +6923,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6781,7 +6935,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6794,7 +6948,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Subnet) GetId() string {
@@ -6870,7 +7024,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6882,7 +7036,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6895,7 +7049,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Route) GetDestination() string {
@@ -6924,7 +7078,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6936,7 +7090,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6949,7 +7103,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -6977,7 +7131,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6989,7 +7143,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7002,7 +7156,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Remote) GetId() string {
@@ -7091,7 +7245,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7103,7 +7257,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7116,7 +7270,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Group) GetId() string {
@@ -7186,7 +7340,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7198,7 +7352,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7211,7 +7365,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Neighbour) GetId() string {
@@ -7279,7 +7433,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7291,7 +7445,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7304,7 +7458,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Rule) GetId() string {
@@ -7380,7 +7534,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7392,7 +7546,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7405,7 +7559,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -7474,7 +7628,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7486,7 +7640,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7499,7 +7653,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -7522,7 +7676,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7534,7 +7688,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7547,7 +7701,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -7603,7 +7757,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7615,7 +7769,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7628,7 +7782,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -7744,7 +7898,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7756,7 +7910,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7769,7 +7923,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -7826,7 +7980,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7838,7 +7992,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7851,7 +8005,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -7916,7 +8070,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7928,7 +8082,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7941,7 +8095,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -8076,7 +8230,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8088,7 +8242,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8101,7 +8255,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -8137,7 +8291,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8149,7 +8303,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8162,7 +8316,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *NATStatus) GetId() string {
@@ -8206,7 +8360,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8218,7 +8372,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8231,7 +8385,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -8357,7 +8511,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8369,7 +8523,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8382,7 +8536,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -8410,7 +8564,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8422,7 +8576,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8435,7 +8589,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Step) GetName() string {
@@ -8475,7 +8629,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8487,7 +8641,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8500,7 +8654,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -8583,7 +8737,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8595,7 +8749,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8608,7 +8762,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -8752,7 +8906,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8764,7 +8918,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8777,7 +8931,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Command) GetId() uint64 {
@@ -9153,7 +9307,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9165,7 +9319,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9178,7 +9332,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -9197,7 +9351,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9209,7 +9363,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9222,7 +9376,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -9236,7 +9390,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9248,7 +9402,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9261,7 +9415,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -9284,7 +9438,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9296,7 +9450,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9309,7 +9463,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -9350,7 +9504,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9362,7 +9516,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9375,7 +9529,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -9403,7 +9557,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9415,7 +9569,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9428,7 +9582,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -9483,7 +9637,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9495,7 +9649,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9508,7 +9662,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -9548,7 +9702,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9560,7 +9714,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9573,7 +9727,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -9745,7 +9899,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9757,7 +9911,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9770,7 +9924,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -9840,7 +9994,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9852,7 +10006,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9865,7 +10019,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -9886,7 +10040,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9898,7 +10052,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9911,7 +10065,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -9934,7 +10088,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9946,7 +10100,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9959,7 +10113,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *KeepState) GetName() string {
@@ -10004,7 +10158,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10016,7 +10170,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10029,7 +10183,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -10076,7 +10230,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10088,7 +10242,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10101,7 +10255,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -10157,7 +10311,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10169,7 +10323,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10182,7 +10336,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -10218,7 +10372,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10230,7 +10384,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10243,7 +10397,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -10280,7 +10434,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10292,7 +10446,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10305,7 +10459,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -10347,7 +10501,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10359,7 +10513,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10372,7 +10526,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -10399,7 +10553,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10411,7 +10565,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10424,7 +10578,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -10451,7 +10605,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10463,7 +10617,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10476,7 +10630,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -10504,7 +10658,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10516,7 +10670,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10529,7 +10683,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -10559,7 +10713,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10571,7 +10725,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10584,7 +10738,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -10624,7 +10778,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10636,7 +10790,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10649,7 +10803,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -10676,7 +10830,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10688,7 +10842,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10701,7 +10855,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -10775,7 +10929,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10787,7 +10941,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10800,7 +10954,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -10858,7 +11012,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10870,7 +11024,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10883,7 +11037,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -10925,7 +11079,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10937,7 +11091,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10950,7 +11104,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Watch) GetName() string {
@@ -11013,7 +11167,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11025,7 +11179,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11038,7 +11192,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *EndWatch) GetName() string {
@@ -11071,7 +11225,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11083,7 +11237,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11096,7 +11250,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -11161,7 +11315,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11173,7 +11327,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11186,7 +11340,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Sighting) GetLink() string {
@@ -11229,7 +11383,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11241,7 +11395,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11254,7 +11408,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -11298,7 +11452,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11310,7 +11464,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11323,7 +11477,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -11375,7 +11529,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11387,7 +11541,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11400,7 +11554,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -11439,7 +11593,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11451,7 +11605,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11464,7 +11618,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 type TrustReply struct {
@@ -11476,7 +11630,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11488,7 +11642,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11501,7 +11655,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -11522,7 +11676,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11534,7 +11688,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11547,7 +11701,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -11579,7 +11733,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11591,7 +11745,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11604,7 +11758,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -11660,7 +11814,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11672,7 +11826,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11685,7 +11839,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -11715,7 +11869,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11727,7 +11881,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11740,7 +11894,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -11774,7 +11928,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11786,7 +11940,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11835,7 +11989,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11847,7 +12001,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11957,7 +12111,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11969,7 +12123,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12058,7 +12212,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12070,7 +12224,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12112,7 +12266,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12124,7 +12278,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12178,7 +12332,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12190,7 +12344,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12228,13 +12382,14 @@ type Balancer_TargetGroup struct {
 	Attributes    map[string]string      `protobuf:"bytes,4,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	Check         *Balancer_Check        `protobuf:"bytes,5,opt,name=check,proto3" json:"check,omitempty"` // none: all targets count as healthy
 	Targets       []*Balancer_Target     `protobuf:"bytes,6,rep,name=targets,proto3" json:"targets,omitempty"`
+	KeepsClient   bool                   `protobuf:"varint,1080,opt,name=keeps_client,json=keepsClient,proto3" json:"keeps_client,omitempty"` // needs the feature client-address
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12246,7 +12401,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12304,6 +12459,13 @@ func (x *Balancer_TargetGroup) GetTargets() []*Balancer_Target {
 	return nil
 }
 
+func (x *Balancer_TargetGroup) GetKeepsClient() bool {
+	if x != nil {
+		return x.KeepsClient
+	}
+	return false
+}
+
 type Balancer_Check struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Protocol      string                 `protobuf:"bytes,1,opt,name=protocol,proto3" json:"protocol,omitempty"`
@@ -12320,7 +12482,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12332,7 +12494,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12409,15 +12571,16 @@ type Balancer_Target struct {
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`           // another one for each registration
 	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"` // with the port
 	Draining      bool                   `protobuf:"varint,3,opt,name=draining,proto3" json:"draining,omitempty"`
-	Healthy       bool                   `protobuf:"varint,4,opt,name=healthy,proto3" json:"healthy,omitempty"` // as the servers know it: where a node that starts begins
-	Far           bool                   `protobuf:"varint,5,opt,name=far,proto3" json:"far,omitempty"`         // in another zone, with cross-zone balancing off
+	Healthy       bool                   `protobuf:"varint,4,opt,name=healthy,proto3" json:"healthy,omitempty"`                            // as the servers know it: where a node that starts begins
+	Far           bool                   `protobuf:"varint,5,opt,name=far,proto3" json:"far,omitempty"`                                    // in another zone, with cross-zone balancing off
+	SeesClient    bool                   `protobuf:"varint,1080,opt,name=sees_client,json=seesClient,proto3" json:"sees_client,omitempty"` // its host can return replies to the node; other targets see the node's address
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12429,7 +12592,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12480,6 +12643,13 @@ func (x *Balancer_Target) GetFar() bool {
 	return false
 }
 
+func (x *Balancer_Target) GetSeesClient() bool {
+	if x != nil {
+		return x.SeesClient
+	}
+	return false
+}
+
 type NodeStatus_Health struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	State         string                 `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
@@ -12491,7 +12661,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12503,7 +12673,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12516,7 +12686,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37, 1}
+	return file_agent_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -12554,7 +12724,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12566,7 +12736,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12579,7 +12749,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 0}
+	return file_agent_proto_rawDescGZIP(), []int{63, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -12639,7 +12809,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12651,7 +12821,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12664,7 +12834,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 1}
+	return file_agent_proto_rawDescGZIP(), []int{63, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -12726,7 +12896,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12738,7 +12908,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12751,7 +12921,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61, 2}
+	return file_agent_proto_rawDescGZIP(), []int{63, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -12781,7 +12951,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12793,7 +12963,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12806,7 +12976,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62, 0}
+	return file_agent_proto_rawDescGZIP(), []int{64, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -12855,7 +13025,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12867,7 +13037,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12880,7 +13050,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91, 0}
+	return file_agent_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -12917,7 +13087,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12929,7 +13099,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12942,7 +13112,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91, 1}
+	return file_agent_proto_rawDescGZIP(), []int{93, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -12984,7 +13154,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12996,7 +13166,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13009,7 +13179,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 0}
+	return file_agent_proto_rawDescGZIP(), []int{97, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -13036,7 +13206,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13048,7 +13218,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13061,7 +13231,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 1}
+	return file_agent_proto_rawDescGZIP(), []int{97, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -13081,7 +13251,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13093,7 +13263,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13106,7 +13276,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 2}
+	return file_agent_proto_rawDescGZIP(), []int{97, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -13133,7 +13303,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13145,7 +13315,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13158,7 +13328,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 3}
+	return file_agent_proto_rawDescGZIP(), []int{97, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -13189,7 +13359,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13201,7 +13371,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13214,7 +13384,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 4}
+	return file_agent_proto_rawDescGZIP(), []int{97, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -13265,7 +13435,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13277,7 +13447,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13290,7 +13460,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 5}
+	return file_agent_proto_rawDescGZIP(), []int{97, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -13334,7 +13504,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13346,7 +13516,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13359,7 +13529,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95, 6}
+	return file_agent_proto_rawDescGZIP(), []int{97, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -13671,7 +13841,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x0ePrivateAddress\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xa0\x02\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xe0\x02\n" +
 	"\n" +
 	"NATGateway\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x126\n" +
@@ -13681,7 +13851,8 @@ const file_agent_proto_rawDesc = "" +
 	"\bbalancer\x18\xd8\x04 \x01(\v2\x17.mica.agent.v1.BalancerR\bbalancer\x128\n" +
 	"\n" +
 	"client_vpn\x18\xa4\b \x01(\v2\x18.mica.agent.v1.ClientVPNR\tclientVpn\x12\"\n" +
-	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\"\xe9\x04\n" +
+	"\fvpc_endpoint\x18\x84\a \x01(\tR\vvpcEndpoint\x12>\n" +
+	"\fservice_link\x18\xb8\b \x01(\v2\x1a.mica.agent.v1.ServiceLinkR\vserviceLink\"\xe9\x04\n" +
 	"\tClientVPN\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
@@ -13725,7 +13896,7 @@ const file_agent_proto_rawDesc = "" +
 	"\ringress_bytes\x18\b \x01(\x03R\fingressBytes\x12!\n" +
 	"\fegress_bytes\x18\t \x01(\x03R\vegressBytes\x12 \n" +
 	"\vterminating\x18\n" +
-	" \x01(\bR\vterminating\"\xd0\x11\n" +
+	" \x01(\bR\vterminating\"\xb7\x12\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -13734,6 +13905,8 @@ const file_agent_proto_rawDesc = "" +
 	"\tlisteners\x18\x03 \x03(\v2 .mica.agent.v1.Balancer.ListenerR\tlisteners\x12;\n" +
 	"\x06groups\x18\x04 \x03(\v2#.mica.agent.v1.Balancer.TargetGroupR\x06groups\x128\n" +
 	"\x05peers\x18\x05 \x03(\v2\".mica.agent.v1.Balancer.PeersEntryR\x05peers\x12\x1e\n" +
+	"\n" +
+	"private_ip\x18\xb8\b \x01(\tR\tprivateIp\x12\x1e\n" +
 	"\n" +
 	"dual_stack\x18\xfc\a \x01(\bR\tdualStack\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
@@ -13785,7 +13958,7 @@ const file_agent_proto_rawDesc = "" +
 	"\aregexes\x18\x04 \x03(\tR\aregexes\x1a5\n" +
 	"\x05Share\x12\x14\n" +
 	"\x05group\x18\x01 \x01(\tR\x05group\x12\x16\n" +
-	"\x06weight\x18\x02 \x01(\x05R\x06weight\x1a\xd8\x02\n" +
+	"\x06weight\x18\x02 \x01(\x05R\x06weight\x1a\xfc\x02\n" +
 	"\vTargetGroup\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12\x1a\n" +
 	"\bprotocol\x18\x02 \x01(\tR\bprotocol\x12\x18\n" +
@@ -13794,7 +13967,8 @@ const file_agent_proto_rawDesc = "" +
 	"attributes\x18\x04 \x03(\v23.mica.agent.v1.Balancer.TargetGroup.AttributesEntryR\n" +
 	"attributes\x123\n" +
 	"\x05check\x18\x05 \x01(\v2\x1d.mica.agent.v1.Balancer.CheckR\x05check\x128\n" +
-	"\atargets\x18\x06 \x03(\v2\x1e.mica.agent.v1.Balancer.TargetR\atargets\x1a=\n" +
+	"\atargets\x18\x06 \x03(\v2\x1e.mica.agent.v1.Balancer.TargetR\atargets\x12\"\n" +
+	"\fkeeps_client\x18\xb8\b \x01(\bR\vkeepsClient\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xdd\x01\n" +
@@ -13808,13 +13982,25 @@ const file_agent_proto_rawDesc = "" +
 	"timeout_ms\x18\x05 \x01(\x03R\ttimeoutMs\x12\x18\n" +
 	"\ahealthy\x18\x06 \x01(\x05R\ahealthy\x12\x1c\n" +
 	"\tunhealthy\x18\a \x01(\x05R\tunhealthy\x12\x18\n" +
-	"\amatcher\x18\b \x01(\tR\amatcher\x1az\n" +
+	"\amatcher\x18\b \x01(\tR\amatcher\x1a\x9c\x01\n" +
 	"\x06Target\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
 	"\bdraining\x18\x03 \x01(\bR\bdraining\x12\x18\n" +
 	"\ahealthy\x18\x04 \x01(\bR\ahealthy\x12\x10\n" +
-	"\x03far\x18\x05 \x01(\bR\x03far\"\xba\x02\n" +
+	"\x03far\x18\x05 \x01(\bR\x03far\x12 \n" +
+	"\vsees_client\x18\xb8\b \x01(\bR\n" +
+	"seesClient\"W\n" +
+	"\vServiceLink\x12\x12\n" +
+	"\x04node\x18\x01 \x01(\tR\x04node\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
+	"\bfiltered\x18\x03 \x01(\bR\bfiltered\"o\n" +
+	"\tForwarder\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
+	"\tsubnet_id\x18\x02 \x01(\tR\bsubnetId\x12\x1d\n" +
+	"\n" +
+	"private_ip\x18\x03 \x01(\tR\tprivateIp\x12\x16\n" +
+	"\x06groups\x18\x04 \x03(\tR\x06groups\"\xba\x02\n" +
 	"\n" +
 	"NodeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
@@ -13989,7 +14175,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xae\x04\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xe9\x04\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
@@ -14001,7 +14187,10 @@ const file_agent_proto_rawDesc = "" +
 	"\x05names\x18\b \x03(\v2\x13.mica.agent.v1.NameR\x05names\x12\x12\n" +
 	"\x04flat\x18n \x01(\bR\x04flat\x12&\n" +
 	"\x04acls\x18\x14 \x03(\v2\x12.mica.agent.v1.ACLR\x04acls\x122\n" +
-	"\bpeerings\x18\x15 \x03(\v2\x16.mica.agent.v1.PeeringR\bpeerings\x12.\n" +
+	"\bpeerings\x18\x15 \x03(\v2\x16.mica.agent.v1.PeeringR\bpeerings\x129\n" +
+	"\n" +
+	"forwarders\x18\xb8\b \x03(\v2\x18.mica.agent.v1.ForwarderR\n" +
+	"forwarders\x12.\n" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
 	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
 	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12$\n" +
@@ -14651,7 +14840,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 161)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 163)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -14698,183 +14887,185 @@ var file_agent_proto_goTypes = []any{
 	(*VPNConnectionList)(nil),         // 42: mica.agent.v1.VPNConnectionList
 	(*VPNConnection)(nil),             // 43: mica.agent.v1.VPNConnection
 	(*Balancer)(nil),                  // 44: mica.agent.v1.Balancer
-	(*NodeStatus)(nil),                // 45: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 46: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 47: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 48: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 49: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 50: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 51: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 52: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 53: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 54: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 55: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 56: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 57: mica.agent.v1.Export
-	(*Upload)(nil),                    // 58: mica.agent.v1.Upload
-	(*Line)(nil),                      // 59: mica.agent.v1.Line
-	(*VPC)(nil),                       // 60: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 61: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 62: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 63: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 64: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 65: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 66: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 67: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 68: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 69: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 70: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 71: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 72: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 73: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 74: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 75: mica.agent.v1.Route
-	(*Members)(nil),                   // 76: mica.agent.v1.Members
-	(*Remote)(nil),                    // 77: mica.agent.v1.Remote
-	(*Group)(nil),                     // 78: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 79: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 80: mica.agent.v1.Rule
-	(*Report)(nil),                    // 81: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 82: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 83: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 84: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 85: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 86: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 87: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 88: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 89: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 90: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 91: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 92: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 93: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 94: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 95: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 96: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 97: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 98: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 99: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 100: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 101: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 102: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 103: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 104: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 105: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 106: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 107: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 108: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 109: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 110: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 111: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 112: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 113: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 114: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 115: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 116: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 117: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 118: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 119: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 120: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 121: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 122: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 123: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 124: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 125: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 126: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 127: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 128: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 129: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 130: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 131: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 132: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 133: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 134: mica.agent.v1.ConnectKeysReply
-	nil,                               // 135: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 136: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 137: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 138: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 139: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 140: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 141: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 142: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 143: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 144: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 145: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 146: mica.agent.v1.Balancer.Target
-	nil,                               // 147: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 148: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 149: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 150: mica.agent.v1.NodeStatus.Health
-	nil,                               // 151: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 152: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 153: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 154: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 155: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 156: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 157: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 158: mica.agent.v1.HostLoad.Guest
-	nil,                               // 159: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 160: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 161: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 162: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 163: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 164: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 165: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 166: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 167: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 168: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*ServiceLink)(nil),               // 45: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),                 // 46: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),                // 47: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 48: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 49: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 50: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 51: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 52: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 53: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 54: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 55: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 56: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 57: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 58: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 59: mica.agent.v1.Export
+	(*Upload)(nil),                    // 60: mica.agent.v1.Upload
+	(*Line)(nil),                      // 61: mica.agent.v1.Line
+	(*VPC)(nil),                       // 62: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 63: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 64: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 65: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 66: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 67: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 68: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 69: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 70: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 71: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 72: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 73: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 74: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 75: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 76: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 77: mica.agent.v1.Route
+	(*Members)(nil),                   // 78: mica.agent.v1.Members
+	(*Remote)(nil),                    // 79: mica.agent.v1.Remote
+	(*Group)(nil),                     // 80: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 81: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 82: mica.agent.v1.Rule
+	(*Report)(nil),                    // 83: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 84: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 85: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 86: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 87: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 88: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 89: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 90: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 91: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 92: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 93: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 94: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 95: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 96: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 97: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 98: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 99: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 100: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 101: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 102: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 103: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 104: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 105: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 106: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 107: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 108: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 109: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 110: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 111: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 112: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 113: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 114: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 115: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 116: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 117: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 118: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 119: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 120: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 121: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 122: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 123: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 124: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 125: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 126: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 127: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 128: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 129: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 130: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 131: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 132: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 133: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 134: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 135: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 136: mica.agent.v1.ConnectKeysReply
+	nil,                               // 137: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 138: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 139: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 140: mica.agent.v1.Balancer.PeersEntry
+	(*Balancer_Listener)(nil),         // 141: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 142: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 143: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 144: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 145: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 146: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 147: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 148: mica.agent.v1.Balancer.Target
+	nil,                               // 149: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 150: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 151: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 152: mica.agent.v1.NodeStatus.Health
+	nil,                               // 153: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 154: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 155: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 156: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 157: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 158: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 159: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 160: mica.agent.v1.HostLoad.Guest
+	nil,                               // 161: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 162: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 163: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 164: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 165: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 166: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 167: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 168: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 169: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 170: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	135, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	137, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	16,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	20,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	81,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	126, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	83,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	128, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	18,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	22,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	95,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	97,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	21,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	13,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	14,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	15,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	15,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	17,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	136, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	138, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	19,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	23,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	19,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	24,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	50,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	60,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	78,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	77,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	52,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	62,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	80,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	79,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	39,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	68,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	66,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	76,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	70,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	69,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	70,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	68,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	78,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	72,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	71,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	36,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	79,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	65,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	54,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	59,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	57,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	81,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	67,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	56,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	61,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	59,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	30,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	26,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
 	35,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	46,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	48,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
 	33,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	34,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	32,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	88,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	90,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	25,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	28,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
 	27,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
 	24,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	50,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	52,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 51: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
 	38,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 53: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
@@ -14882,137 +15073,139 @@ var file_agent_proto_depIdxs = []int32{
 	35,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
 	44,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
 	40,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	43,  // 58: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	137, // 59: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	139, // 60: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	144, // 61: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	138, // 62: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	149, // 63: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	151, // 64: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	48,  // 65: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	47,  // 66: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	152, // 67: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	49,  // 68: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	53,  // 69: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	53,  // 70: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	58,  // 71: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	55,  // 72: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	74,  // 73: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	67,  // 74: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	61,  // 75: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	63,  // 76: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	73,  // 77: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	64,  // 78: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	62,  // 79: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	62,  // 80: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 81: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	153, // 82: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	156, // 83: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	71,  // 84: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	75,  // 85: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	75,  // 86: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	80,  // 87: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	80,  // 88: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	67,  // 89: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	90,  // 90: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	93,  // 91: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	89,  // 92: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	45,  // 93: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	94,  // 94: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	31,  // 95: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	82,  // 96: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	84,  // 97: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	83,  // 98: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	24,  // 99: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	50,  // 100: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	50,  // 101: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	29,  // 102: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	72,  // 103: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	37,  // 104: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	85,  // 105: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	87,  // 106: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	86,  // 107: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 108: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	92,  // 109: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	91,  // 110: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 111: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 112: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 113: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	56,  // 114: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	114, // 115: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	115, // 116: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	118, // 117: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	119, // 118: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	122, // 119: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	123, // 120: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	113, // 121: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	109, // 122: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	111, // 123: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	112, // 124: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	106, // 125: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	107, // 126: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	108, // 127: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	116, // 128: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	100, // 129: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	117, // 130: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	41,  // 131: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	96,  // 132: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	97,  // 133: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	98,  // 134: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	101, // 135: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	103, // 136: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	105, // 137: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	157, // 138: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	158, // 139: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	159, // 140: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	160, // 141: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	161, // 142: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	162, // 143: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	163, // 144: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	164, // 145: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	165, // 146: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	166, // 147: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	121, // 148: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	125, // 149: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	121, // 150: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	128, // 151: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	167, // 152: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	168, // 153: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	140, // 154: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	147, // 155: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	142, // 156: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	143, // 157: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	141, // 158: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	141, // 159: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	148, // 160: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	145, // 161: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	146, // 162: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	150, // 163: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	154, // 164: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	155, // 165: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	155, // 166: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	71,  // 167: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 168: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	127, // 169: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	131, // 170: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	127, // 171: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	129, // 172: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	51,  // 173: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	133, // 174: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 175: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 176: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	127, // 177: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	132, // 178: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	127, // 179: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	130, // 180: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	52,  // 181: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	134, // 182: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 183: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	176, // [176:184] is the sub-list for method output_type
-	168, // [168:176] is the sub-list for method input_type
-	168, // [168:168] is the sub-list for extension type_name
-	168, // [168:168] is the sub-list for extension extendee
-	0,   // [0:168] is the sub-list for field type_name
+	45,  // 58: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	43,  // 59: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	139, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	141, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	146, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	140, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	151, // 64: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	153, // 65: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	50,  // 66: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	49,  // 67: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	154, // 68: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	51,  // 69: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	55,  // 70: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	55,  // 71: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	60,  // 72: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	57,  // 73: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	76,  // 74: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	69,  // 75: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	63,  // 76: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	65,  // 77: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	46,  // 78: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	75,  // 79: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	66,  // 80: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	64,  // 81: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	64,  // 82: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 83: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	155, // 84: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	158, // 85: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	73,  // 86: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	77,  // 87: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	77,  // 88: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	82,  // 89: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	82,  // 90: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	69,  // 91: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	92,  // 92: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	95,  // 93: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	91,  // 94: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	47,  // 95: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	96,  // 96: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	31,  // 97: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	84,  // 98: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	86,  // 99: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	85,  // 100: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	24,  // 101: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	52,  // 102: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	52,  // 103: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	29,  // 104: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	74,  // 105: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	37,  // 106: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	87,  // 107: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	89,  // 108: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	88,  // 109: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 110: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	94,  // 111: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	93,  // 112: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 113: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 114: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 115: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	58,  // 116: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	116, // 117: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	117, // 118: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	120, // 119: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	121, // 120: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	124, // 121: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	125, // 122: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	115, // 123: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	111, // 124: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	113, // 125: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	114, // 126: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	108, // 127: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	109, // 128: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	110, // 129: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	118, // 130: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	102, // 131: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	119, // 132: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	41,  // 133: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	98,  // 134: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	99,  // 135: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	100, // 136: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	103, // 137: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	105, // 138: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	107, // 139: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	159, // 140: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	160, // 141: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	161, // 142: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	162, // 143: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	163, // 144: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	164, // 145: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	165, // 146: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	166, // 147: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	167, // 148: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	168, // 149: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	123, // 150: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	127, // 151: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	123, // 152: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	130, // 153: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	169, // 154: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	170, // 155: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	142, // 156: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	149, // 157: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	144, // 158: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	145, // 159: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	143, // 160: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	143, // 161: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	150, // 162: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	147, // 163: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	148, // 164: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	152, // 165: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	156, // 166: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	157, // 167: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	157, // 168: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	73,  // 169: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 170: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	129, // 171: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	133, // 172: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	129, // 173: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	131, // 174: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	53,  // 175: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	135, // 176: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 177: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 178: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	129, // 179: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	134, // 180: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	129, // 181: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	132, // 182: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	54,  // 183: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	136, // 184: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 185: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	178, // [178:186] is the sub-list for method output_type
+	170, // [170:178] is the sub-list for method input_type
+	170, // [170:170] is the sub-list for extension type_name
+	170, // [170:170] is the sub-list for extension extendee
+	0,   // [0:170] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -15054,7 +15247,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[87].OneofWrappers = []any{
+	file_agent_proto_msgTypes[89].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -15079,7 +15272,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[95].OneofWrappers = []any{
+	file_agent_proto_msgTypes[97].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -15095,7 +15288,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   161,
+			NumMessages:   163,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -65,6 +65,30 @@ func (v *AcceleratorTotalMemoryMiBRequest) DecodeQuery(d *query.Decoder, n *quer
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AcceptVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceId = d.String(k)
+		case "VpcEndpointId":
+			v.VpcEndpointIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServiceId != nil, n, "ServiceId")
+	d.Require(len(v.VpcEndpointIds) > 0, n, "VpcEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *AcceptVpcPeeringConnectionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -307,14 +331,15 @@ func (v *AssociateClientVpnTargetNetworkRequest) DecodeQuery(d *query.Decoder, n
 		case "DryRun":
 			v.DryRun = d.Bool(k)
 		case "AvailabilityZone":
-			v.AvailabilityZone = d.String(k)
+			d.Refuse(k)
 		case "AvailabilityZoneId":
-			v.AvailabilityZoneId = d.String(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
 	}
 	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
+	d.Require(v.SubnetId != nil, n, "SubnetId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -383,9 +408,9 @@ func (v *AssociateSubnetCidrBlockRequest) DecodeQuery(d *query.Decoder, n *query
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "Ipv6IpamPoolId":
-			v.Ipv6IpamPoolId = d.String(k)
+			d.Refuse(k)
 		case "Ipv6NetmaskLength":
-			v.Ipv6NetmaskLength = d.Int(k, 32)
+			d.Refuse(k, "false", "0")
 		case "SubnetId":
 			v.SubnetId = d.String(k)
 		case "Ipv6CidrBlock":
@@ -557,7 +582,7 @@ func (v *AuthorizeClientVpnIngressRequest) DecodeQuery(d *query.Decoder, n *quer
 		case "TargetNetworkCidr":
 			v.TargetNetworkCidr = d.String(k)
 		case "AccessGroupId":
-			v.AccessGroupId = d.String(k)
+			d.Refuse(k)
 		case "AuthorizeAllGroups":
 			v.AuthorizeAllGroups = d.Bool(k)
 		case "Description":
@@ -927,21 +952,6 @@ func (v *ClassicLoadBalancersConfig) DecodeQuery(d *query.Decoder, n *query.Node
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *ClientConnectOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Enabled":
-			v.Enabled = d.Bool(k)
-		case "LambdaFunctionArn":
-			v.LambdaFunctionArn = d.String(k)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *ClientData) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -976,19 +986,6 @@ func (v *ClientLoginBannerOptions) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *ClientRouteEnforcementOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "Enforced":
-			v.Enforced = d.Bool(k)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *ClientVpnAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -996,34 +993,13 @@ func (v *ClientVpnAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "Type":
 			v.Type = d.Enum(k, valuesClientVpnAuthenticationType)
 		case "ActiveDirectory":
-			if e := new(DirectoryServiceAuthenticationRequest); d.Given(e, k) {
-				v.ActiveDirectory = e
-			}
+			d.Refuse(k, "false", "0")
 		case "MutualAuthentication":
 			if e := new(CertificateAuthenticationRequest); d.Given(e, k) {
 				v.MutualAuthentication = e
 			}
 		case "FederatedAuthentication":
-			if e := new(FederatedAuthenticationRequest); d.Given(e, k) {
-				v.FederatedAuthentication = e
-			}
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *ClientVpnTrustProviderRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "TrustProviderType":
-			v.TrustProviderType = d.Enum(k, valuesClientVpnDeviceTrustProviderType)
-		case "TenantId":
-			v.TenantId = d.String(k)
-		case "PublicSigningKeyUrl":
-			v.PublicSigningKeyUrl = d.String(k)
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -1042,7 +1018,7 @@ func (v *ConnectionLogOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CloudwatchLogStream":
 			v.CloudwatchLogStream = d.String(k)
 		case "IncludeAuthorizationPolicyContext":
-			v.IncludeAuthorizationPolicyContext = d.Bool(k)
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -1325,11 +1301,9 @@ func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "VpcId":
 			v.VpcId = d.String(k)
 		case "SelfServicePortal":
-			v.SelfServicePortal = d.Enum(k, valuesSelfServicePortal)
+			d.Default(k, "disabled")
 		case "ClientConnectOptions":
-			if e := new(ClientConnectOptions); d.Given(e, k) {
-				v.ClientConnectOptions = e
-			}
+			d.Default(k, "false")
 		case "SessionTimeoutHours":
 			v.SessionTimeoutHours = d.Int(k, 32)
 		case "ClientLoginBannerOptions":
@@ -1337,27 +1311,22 @@ func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 				v.ClientLoginBannerOptions = e
 			}
 		case "ClientRouteEnforcementOptions":
-			if e := new(ClientRouteEnforcementOptions); d.Given(e, k) {
-				v.ClientRouteEnforcementOptions = e
-			}
+			d.Default(k, "false")
 		case "DisconnectOnSessionTimeout":
 			v.DisconnectOnSessionTimeout = d.Bool(k)
 		case "EndpointIpAddressType":
-			v.EndpointIpAddressType = d.Enum(k, valuesEndpointIpAddressType)
+			d.Default(k, "ipv4")
 		case "TrafficIpAddressType":
-			v.TrafficIpAddressType = d.Enum(k, valuesTrafficIpAddressType)
+			d.Default(k, "ipv4")
 		case "TransitGatewayConfiguration":
-			if e := new(TransitGatewayConfigurationInputStructure); d.Given(e, k) {
-				v.TransitGatewayConfiguration = e
-			}
+			d.Refuse(k, "false", "0")
 		case "DevicePostureOptions":
-			if e := new(DevicePostureOptions); d.Given(e, k) {
-				v.DevicePostureOptions = e
-			}
+			d.Default(k, "false")
 		default:
 			d.Unknown(k)
 		}
 	}
+	d.Require(v.ClientCidrBlock != nil, n, "ClientCidrBlock")
 	d.Require(v.ServerCertificateArn != nil, n, "ServerCertificateArn")
 	d.Require(len(v.AuthenticationOptions) > 0, n, "Authentication")
 	d.Require(v.ConnectionLogOptions != nil, n, "ConnectionLogOptions")
@@ -1386,6 +1355,7 @@ func (v *CreateClientVpnRouteRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 	}
 	d.Require(v.ClientVpnEndpointId != nil, n, "ClientVpnEndpointId")
 	d.Require(v.DestinationCidrBlock != nil, n, "DestinationCidrBlock")
+	d.Require(v.TargetVpcSubnetId != nil, n, "TargetVpcSubnetId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -2523,7 +2493,7 @@ func (v *CreateTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *que
 		case "TrafficMirrorFilterId":
 			v.TrafficMirrorFilterId = d.String(k)
 		case "PacketLength":
-			v.PacketLength = d.Int(k, 32)
+			d.Refuse(k, "false", "0")
 		case "SessionNumber":
 			v.SessionNumber = d.Int(k, 32)
 		case "VirtualNetworkId":
@@ -2574,7 +2544,7 @@ func (v *CreateTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *quer
 		case "ClientToken":
 			v.ClientToken = d.String(k)
 		case "GatewayLoadBalancerEndpointId":
-			v.GatewayLoadBalancerEndpointId = d.String(k)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -2768,6 +2738,55 @@ func (v *CreateVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 	}
 	d.Require(v.VpcId != nil, n, "VpcId")
 	d.Require(v.ServiceName != nil, n, "ServiceName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "AcceptanceRequired":
+			v.AcceptanceRequired = d.Bool(k)
+		case "PrivateDnsName":
+			d.Refuse(k)
+		case "NetworkLoadBalancerArn":
+			v.NetworkLoadBalancerArns = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.NetworkLoadBalancerArns = append(v.NetworkLoadBalancerArns, *e)
+				}
+			}
+		case "GatewayLoadBalancerArn":
+			d.Refuse(k)
+		case "SupportedIpAddressType":
+			v.SupportedIpAddressTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SupportedIpAddressTypes = append(v.SupportedIpAddressTypes, *e)
+				}
+			}
+		case "SupportedRegion":
+			v.SupportedRegions = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.SupportedRegions = append(v.SupportedRegions, *e)
+				}
+			}
+		case "ClientToken":
+			v.ClientToken = d.String(k)
+		case "TagSpecification":
+			v.TagSpecifications = []*TagSpecification{}
+			for _, k := range d.Items(k, "") {
+				e := new(TagSpecification)
+				e.DecodeQuery(d, k)
+				v.TagSpecifications = append(v.TagSpecifications, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -3477,6 +3496,27 @@ func (v *DeleteVpcBlockPublicAccessExclusionRequest) DecodeQuery(d *query.Decode
 		}
 	}
 	d.Require(v.ExclusionId != nil, n, "ExclusionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteVpcEndpointServiceConfigurationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ServiceIds = append(v.ServiceIds, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(len(v.ServiceIds) > 0, n, "ServiceId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -5908,6 +5948,88 @@ func (v *DescribeVpcBlockPublicAccessOptionsRequest) DecodeQuery(d *query.Decode
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeVpcEndpointServiceConfigurationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ServiceIds = append(v.ServiceIds, *e)
+				}
+			}
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeVpcEndpointServicePermissionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceId = d.String(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServiceId != nil, n, "ServiceId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeVpcEndpointServicesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -6187,39 +6309,6 @@ func (v *DetachVpnGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.VpcId != nil, n, "VpcId")
 	d.Require(v.VpnGatewayId != nil, n, "VpnGatewayId")
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *DevicePostureOptions) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "TrustProvider":
-			v.TrustProviders = []*ClientVpnTrustProviderRequest{}
-			for _, k := range d.Items(k, "") {
-				e := new(ClientVpnTrustProviderRequest)
-				e.DecodeQuery(d, k)
-				v.TrustProviders = append(v.TrustProviders, e)
-			}
-		case "Enabled":
-			v.Enabled = d.Bool(k)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *DirectoryServiceAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "DirectoryId":
-			v.DirectoryId = d.String(k)
-		default:
-			d.Unknown(k)
-		}
-	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -7002,21 +7091,6 @@ func (v *FastLaunchSnapshotConfigurationRequest) DecodeQuery(d *query.Decoder, n
 		switch k.Name {
 		case "TargetResourceCount":
 			v.TargetResourceCount = d.Int(k, 32)
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
-func (v *FederatedAuthenticationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "SAMLProviderArn":
-			v.SAMLProviderArn = d.String(k)
-		case "SelfServiceSAMLProviderArn":
-			v.SelfServiceSAMLProviderArn = d.String(k)
 		default:
 			d.Unknown(k)
 		}
@@ -9299,11 +9373,9 @@ func (v *ModifyClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 		case "VpcId":
 			v.VpcId = d.String(k)
 		case "SelfServicePortal":
-			v.SelfServicePortal = d.Enum(k, valuesSelfServicePortal)
+			d.Default(k, "disabled")
 		case "ClientConnectOptions":
-			if e := new(ClientConnectOptions); d.Given(e, k) {
-				v.ClientConnectOptions = e
-			}
+			d.Default(k, "false")
 		case "SessionTimeoutHours":
 			v.SessionTimeoutHours = d.Int(k, 32)
 		case "ClientLoginBannerOptions":
@@ -9311,19 +9383,13 @@ func (v *ModifyClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 				v.ClientLoginBannerOptions = e
 			}
 		case "ClientRouteEnforcementOptions":
-			if e := new(ClientRouteEnforcementOptions); d.Given(e, k) {
-				v.ClientRouteEnforcementOptions = e
-			}
+			d.Default(k, "false")
 		case "DisconnectOnSessionTimeout":
 			v.DisconnectOnSessionTimeout = d.Bool(k)
 		case "TransitGatewayConfiguration":
-			if e := new(TransitGatewayConfigurationInputStructure); d.Given(e, k) {
-				v.TransitGatewayConfiguration = e
-			}
+			d.Refuse(k, "false", "0")
 		case "DevicePostureOptions":
-			if e := new(DevicePostureOptions); d.Given(e, k) {
-				v.DevicePostureOptions = e
-			}
+			d.Default(k, "false")
 		default:
 			d.Unknown(k)
 		}
@@ -10097,7 +10163,7 @@ func (v *ModifyTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *que
 		case "TrafficMirrorFilterId":
 			v.TrafficMirrorFilterId = d.String(k)
 		case "PacketLength":
-			v.PacketLength = d.Int(k, 32)
+			d.Refuse(k, "false", "0")
 		case "SessionNumber":
 			v.SessionNumber = d.Int(k, 32)
 		case "VirtualNetworkId":
@@ -10302,6 +10368,104 @@ func (v *ModifyVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		}
 	}
 	d.Require(v.VpcEndpointId != nil, n, "VpcEndpointId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceId = d.String(k)
+		case "PrivateDnsName":
+			d.Refuse(k)
+		case "RemovePrivateDnsName":
+			v.RemovePrivateDnsName = d.Bool(k)
+		case "AcceptanceRequired":
+			v.AcceptanceRequired = d.Bool(k)
+		case "AddNetworkLoadBalancerArn":
+			v.AddNetworkLoadBalancerArns = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddNetworkLoadBalancerArns = append(v.AddNetworkLoadBalancerArns, *e)
+				}
+			}
+		case "RemoveNetworkLoadBalancerArn":
+			v.RemoveNetworkLoadBalancerArns = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveNetworkLoadBalancerArns = append(v.RemoveNetworkLoadBalancerArns, *e)
+				}
+			}
+		case "AddGatewayLoadBalancerArn":
+			d.Refuse(k)
+		case "RemoveGatewayLoadBalancerArn":
+			d.Refuse(k)
+		case "AddSupportedIpAddressType":
+			v.AddSupportedIpAddressTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddSupportedIpAddressTypes = append(v.AddSupportedIpAddressTypes, *e)
+				}
+			}
+		case "RemoveSupportedIpAddressType":
+			v.RemoveSupportedIpAddressTypes = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveSupportedIpAddressTypes = append(v.RemoveSupportedIpAddressTypes, *e)
+				}
+			}
+		case "AddSupportedRegion":
+			v.AddSupportedRegions = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddSupportedRegions = append(v.AddSupportedRegions, *e)
+				}
+			}
+		case "RemoveSupportedRegion":
+			v.RemoveSupportedRegions = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveSupportedRegions = append(v.RemoveSupportedRegions, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServiceId != nil, n, "ServiceId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ModifyVpcEndpointServicePermissionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceId = d.String(k)
+		case "AddAllowedPrincipals":
+			v.AddAllowedPrincipals = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.AddAllowedPrincipals = append(v.AddAllowedPrincipals, *e)
+				}
+			}
+		case "RemoveAllowedPrincipals":
+			v.RemoveAllowedPrincipals = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.RemoveAllowedPrincipals = append(v.RemoveAllowedPrincipals, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServiceId != nil, n, "ServiceId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -10736,6 +10900,30 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		}
 	}
 	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *RejectVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "ServiceId":
+			v.ServiceId = d.String(k)
+		case "VpcEndpointId":
+			v.VpcEndpointIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ServiceId != nil, n, "ServiceId")
+	d.Require(len(v.VpcEndpointIds) > 0, n, "VpcEndpointId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -11459,7 +11647,7 @@ func (v *RevokeClientVpnIngressRequest) DecodeQuery(d *query.Decoder, n *query.N
 		case "TargetNetworkCidr":
 			v.TargetNetworkCidr = d.String(k)
 		case "AccessGroupId":
-			v.AccessGroupId = d.String(k)
+			d.Refuse(k)
 		case "RevokeAllGroups":
 			v.RevokeAllGroups = d.Bool(k)
 		case "DryRun":
@@ -12431,33 +12619,6 @@ func (v *TrafficMirrorPortRangeRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
-func (v *TransitGatewayConfigurationInputStructure) DecodeQuery(d *query.Decoder, n *query.Node) {
-	d.Struct(n)
-	for _, k := range n.Kids() {
-		switch k.Name {
-		case "TransitGatewayId":
-			v.TransitGatewayId = d.String(k)
-		case "AvailabilityZone":
-			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.AvailabilityZones = append(v.AvailabilityZones, *e)
-				}
-			}
-		case "AvailabilityZoneId":
-			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "") {
-				if e := d.Text(k); e != nil {
-					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
-				}
-			}
-		default:
-			d.Unknown(k)
-		}
-	}
-}
-
-// DecodeQuery implements query.Decodable.
 func (v *UnassignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -12719,8 +12880,6 @@ var valuesCapacityReservationTenancy = []string{"default", "dedicated"}
 
 var valuesClientVpnAuthenticationType = []string{"certificate-authentication", "directory-service-authentication", "federated-authentication"}
 
-var valuesClientVpnDeviceTrustProviderType = []string{"crowdstrike", "jamf", "jumpcloud"}
-
 var valuesConnectivityType = []string{"private", "public"}
 
 var valuesCopyTagsFromSource = []string{"volume"}
@@ -12742,8 +12901,6 @@ var valuesDnsRecordIpType = []string{"ipv4", "service-defined"}
 var valuesDomainType = []string{"vpc", "standard"}
 
 var valuesEndDateType = []string{"unlimited", "limited"}
-
-var valuesEndpointIpAddressType = []string{"ipv4", "ipv6", "dual-stack"}
 
 var valuesFleetCapacityReservationUsageStrategy = []string{"use-capacity-reservations-first"}
 
@@ -12849,8 +13006,6 @@ var valuesRuleAction = []string{"allow", "deny"}
 
 var valuesSecondaryInterfaceType = []string{"secondary"}
 
-var valuesSelfServicePortal = []string{"enabled", "disabled"}
-
 var valuesShutdownBehavior = []string{"stop", "terminate"}
 
 var valuesSnapshotAttributeName = []string{"productCodes", "createVolumePermission"}
@@ -12875,8 +13030,6 @@ var valuesTpmSupportValues = []string{"v2.0"}
 
 var valuesTrafficDirection = []string{"ingress", "egress"}
 
-var valuesTrafficIpAddressType = []string{"ipv4", "ipv6", "dual-stack"}
-
 var valuesTrafficMirrorFilterRuleField = []string{"destination-port-range", "source-port-range", "protocol", "description"}
 
 var valuesTrafficMirrorNetworkService = []string{"amazon-dns"}
@@ -12898,6 +13051,16 @@ var valuesVolumeType = []string{"standard", "io1", "io2", "gp2", "sc1", "st1", "
 var valuesVpcAttributeName = []string{"enableDnsSupport", "enableDnsHostnames", "enableNetworkAddressUsageMetrics"}
 
 var valuesVpcEndpointType = []string{"Interface", "Gateway"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *AcceptVpcEndpointConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *AcceptVpcEndpointConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AcceptVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
@@ -14002,6 +14165,30 @@ func (v *CreateVpcEndpointRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateVpcEndpointServiceConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateVpcEndpointServiceConfigurationRequest) Idempotency() (token *string, has bool) {
+	return v.ClientToken, true
+}
+
+// RequestTags implements wire.Tagging.
+func (v *CreateVpcEndpointServiceConfigurationRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.TagSpecifications {
+		for _, x := range t.Tags {
+			tag := query.Tag{Key: x.Key, Value: x.Value}
+			if t.ResourceType != nil {
+				tag.ResourceType = *t.ResourceType
+			}
+			out = append(out, tag)
+		}
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *CreateVpcPeeringConnectionRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -14350,6 +14537,16 @@ func (v *DeleteVpcBlockPublicAccessExclusionRequest) AsksDryRun() (asked, has bo
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DeleteVpcBlockPublicAccessExclusionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteVpcEndpointServiceConfigurationsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteVpcEndpointServiceConfigurationsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -15060,6 +15257,36 @@ func (v *DescribeVpcBlockPublicAccessOptionsRequest) AsksDryRun() (asked, has bo
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeVpcBlockPublicAccessOptionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointServiceConfigurationsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointServiceConfigurationsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointServicePermissionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeVpcEndpointServicePermissionsRequest) Idempotency() (token *string, has bool) {
 	return nil, false
 }
 
@@ -15978,6 +16205,26 @@ func (v *ModifyVpcEndpointRequest) AsksDryRun() (asked, has bool) {
 func (v *ModifyVpcEndpointRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyVpcEndpointServiceConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpcEndpointServiceConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ModifyVpcEndpointServicePermissionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ModifyVpcEndpointServicePermissionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ModifyVpcPeeringConnectionOptionsRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16031,6 +16278,16 @@ func (v *RegisterImageRequest) RequestTags() (out []query.Tag) {
 		}
 	}
 	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *RejectVpcEndpointConnectionsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *RejectVpcEndpointConnectionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.

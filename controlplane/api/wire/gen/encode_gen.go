@@ -25,6 +25,23 @@ func (v *AcceleratorTotalMemoryMiB) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *AcceptVpcEndpointConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Unsuccessful != nil {
+		b = append(b, "<unsuccessful>"...)
+		for _, e := range v.Unsuccessful {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsuccessful>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *AcceptVpcPeeringConnectionResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -73,6 +90,18 @@ func (v *ActiveInstance) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
 	b = xmlenc.String(b, "<spotInstanceRequestId>", v.SpotInstanceRequestId)
 	b = xmlenc.String(b, "<instanceHealth>", v.InstanceHealth)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AddedPrincipal) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<principalType>", v.PrincipalType)
+	b = xmlenc.String(b, "<principal>", v.Principal)
+	b = xmlenc.String(b, "<servicePermissionId>", v.ServicePermissionId)
+	b = xmlenc.String(b, "<serviceId>", v.ServiceId)
 	return b
 }
 
@@ -208,6 +237,27 @@ func (v *AllocateHostsResult) AppendXML(b []byte) []byte {
 		}
 		b = append(b, "</hostIdSet>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *AllowedPrincipal) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<principalType>", v.PrincipalType)
+	b = xmlenc.String(b, "<principal>", v.Principal)
+	b = xmlenc.String(b, "<servicePermissionId>", v.ServicePermissionId)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<serviceId>", v.ServiceId)
 	return b
 }
 
@@ -2101,6 +2151,20 @@ func (v *CreateVpcEndpointResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *CreateVpcEndpointServiceConfigurationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ServiceConfiguration != nil {
+		b = append(b, "<serviceConfiguration>"...)
+		b = v.ServiceConfiguration.AppendXML(b)
+		b = append(b, "</serviceConfiguration>"...)
+	}
+	b = xmlenc.String(b, "<clientToken>", v.ClientToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *CreateVpcPeeringConnectionResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -2513,6 +2577,23 @@ func (v *DeleteVpcBlockPublicAccessExclusionResult) AppendXML(b []byte) []byte {
 		b = append(b, "<vpcBlockPublicAccessExclusion>"...)
 		b = v.VpcBlockPublicAccessExclusion.AppendXML(b)
 		b = append(b, "</vpcBlockPublicAccessExclusion>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DeleteVpcEndpointServiceConfigurationsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Unsuccessful != nil {
+		b = append(b, "<unsuccessful>"...)
+		for _, e := range v.Unsuccessful {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsuccessful>"...)
 	}
 	return b
 }
@@ -4008,6 +4089,60 @@ func (v *DescribeVpcBlockPublicAccessOptionsResult) AppendXML(b []byte) []byte {
 		b = v.VpcBlockPublicAccessOptions.AppendXML(b)
 		b = append(b, "</vpcBlockPublicAccessOptions>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeVpcEndpointConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.VpcEndpointConnections != nil {
+		b = append(b, "<vpcEndpointConnectionSet>"...)
+		for _, e := range v.VpcEndpointConnections {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</vpcEndpointConnectionSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeVpcEndpointServiceConfigurationsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ServiceConfigurations != nil {
+		b = append(b, "<serviceConfigurationSet>"...)
+		for _, e := range v.ServiceConfigurations {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</serviceConfigurationSet>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeVpcEndpointServicePermissionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AllowedPrincipals != nil {
+		b = append(b, "<allowedPrincipals>"...)
+		for _, e := range v.AllowedPrincipals {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</allowedPrincipals>"...)
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
 	return b
 }
 
@@ -9251,6 +9386,33 @@ func (v *ModifyVpcEndpointResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ModifyVpcEndpointServiceConfigurationResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Bool(b, "<return>", v.Return)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ModifyVpcEndpointServicePermissionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.AddedPrincipals != nil {
+		b = append(b, "<addedPrincipalSet>"...)
+		for _, e := range v.AddedPrincipals {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</addedPrincipalSet>"...)
+	}
+	b = xmlenc.Bool(b, "<return>", v.ReturnValue)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ModifyVpcPeeringConnectionOptionsResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10323,6 +10485,18 @@ func (v *PrivateDnsDetails) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PrivateDnsNameConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<state>", v.State)
+	b = xmlenc.String(b, "<type>", v.Type)
+	b = xmlenc.String(b, "<value>", v.Value)
+	b = xmlenc.String(b, "<name>", v.Name)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *PrivateDnsNameOptionsOnLaunch) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10481,6 +10655,23 @@ func (v *RegisterImageResult) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<imageId>", v.ImageId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RejectVpcEndpointConnectionsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.Unsuccessful != nil {
+		b = append(b, "<unsuccessful>"...)
+		for _, e := range v.Unsuccessful {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</unsuccessful>"...)
+	}
 	return b
 }
 
@@ -11312,6 +11503,96 @@ func (v *SecurityGroupRule) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *ServiceConfiguration) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ServiceType != nil {
+		b = append(b, "<serviceType>"...)
+		for _, e := range v.ServiceType {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</serviceType>"...)
+	}
+	b = xmlenc.String(b, "<serviceId>", v.ServiceId)
+	b = xmlenc.String(b, "<serviceName>", v.ServiceName)
+	b = xmlenc.String(b, "<serviceState>", v.ServiceState)
+	if v.AvailabilityZoneIds != nil {
+		b = append(b, "<availabilityZoneIdSet>"...)
+		for _, e := range v.AvailabilityZoneIds {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneIdSet>"...)
+	}
+	if v.AvailabilityZones != nil {
+		b = append(b, "<availabilityZoneSet>"...)
+		for _, e := range v.AvailabilityZones {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</availabilityZoneSet>"...)
+	}
+	b = xmlenc.Bool(b, "<acceptanceRequired>", v.AcceptanceRequired)
+	b = xmlenc.Bool(b, "<managesVpcEndpoints>", v.ManagesVpcEndpoints)
+	if v.NetworkLoadBalancerArns != nil {
+		b = append(b, "<networkLoadBalancerArnSet>"...)
+		for _, e := range v.NetworkLoadBalancerArns {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</networkLoadBalancerArnSet>"...)
+	}
+	if v.GatewayLoadBalancerArns != nil {
+		b = append(b, "<gatewayLoadBalancerArnSet>"...)
+		for _, e := range v.GatewayLoadBalancerArns {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</gatewayLoadBalancerArnSet>"...)
+	}
+	if v.SupportedIpAddressTypes != nil {
+		b = append(b, "<supportedIpAddressTypeSet>"...)
+		for _, e := range v.SupportedIpAddressTypes {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</supportedIpAddressTypeSet>"...)
+	}
+	if v.BaseEndpointDnsNames != nil {
+		b = append(b, "<baseEndpointDnsNameSet>"...)
+		for _, e := range v.BaseEndpointDnsNames {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</baseEndpointDnsNameSet>"...)
+	}
+	b = xmlenc.String(b, "<privateDnsName>", v.PrivateDnsName)
+	if v.PrivateDnsNameConfiguration != nil {
+		b = append(b, "<privateDnsNameConfiguration>"...)
+		b = v.PrivateDnsNameConfiguration.AppendXML(b)
+		b = append(b, "</privateDnsNameConfiguration>"...)
+	}
+	b = xmlenc.String(b, "<payerResponsibility>", v.PayerResponsibility)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	if v.SupportedRegions != nil {
+		b = append(b, "<supportedRegionSet>"...)
+		for _, e := range v.SupportedRegions {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</supportedRegionSet>"...)
+	}
+	b = xmlenc.Bool(b, "<remoteAccessEnabled>", v.RemoteAccessEnabled)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *ServiceDetail) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -12127,6 +12408,16 @@ func (v *SuccessfulInstanceCreditSpecificationItem) AppendXML(b []byte) []byte {
 		return b
 	}
 	b = xmlenc.String(b, "<instanceId>", v.InstanceId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *SupportedRegionDetail) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<region>", v.Region)
+	b = xmlenc.String(b, "<serviceState>", v.ServiceState)
 	return b
 }
 
@@ -13363,6 +13654,63 @@ func (v *VpcEndpoint) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<serviceNetworkArn>", v.ServiceNetworkArn)
 	b = xmlenc.String(b, "<resourceConfigurationArn>", v.ResourceConfigurationArn)
 	b = xmlenc.String(b, "<serviceRegion>", v.ServiceRegion)
+	if v.PayerResponsibilities != nil {
+		b = append(b, "<payerResponsibilitySet>"...)
+		for _, e := range v.PayerResponsibilities {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</payerResponsibilitySet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *VpcEndpointConnection) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<serviceId>", v.ServiceId)
+	b = xmlenc.String(b, "<vpcEndpointId>", v.VpcEndpointId)
+	b = xmlenc.String(b, "<vpcEndpointOwner>", v.VpcEndpointOwner)
+	b = xmlenc.String(b, "<vpcEndpointState>", v.VpcEndpointState)
+	b = xmlenc.Time(b, "<creationTimestamp>", v.CreationTimestamp)
+	if v.DnsEntries != nil {
+		b = append(b, "<dnsEntrySet>"...)
+		for _, e := range v.DnsEntries {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</dnsEntrySet>"...)
+	}
+	if v.NetworkLoadBalancerArns != nil {
+		b = append(b, "<networkLoadBalancerArnSet>"...)
+		for _, e := range v.NetworkLoadBalancerArns {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</networkLoadBalancerArnSet>"...)
+	}
+	if v.GatewayLoadBalancerArns != nil {
+		b = append(b, "<gatewayLoadBalancerArnSet>"...)
+		for _, e := range v.GatewayLoadBalancerArns {
+			b = xmlenc.Text(b, "<item>", e)
+		}
+		b = append(b, "</gatewayLoadBalancerArnSet>"...)
+	}
+	b = xmlenc.String(b, "<ipAddressType>", v.IpAddressType)
+	b = xmlenc.String(b, "<vpcEndpointConnectionId>", v.VpcEndpointConnectionId)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<vpcEndpointRegion>", v.VpcEndpointRegion)
 	if v.PayerResponsibilities != nil {
 		b = append(b, "<payerResponsibilitySet>"...)
 		for _, e := range v.PayerResponsibilities {

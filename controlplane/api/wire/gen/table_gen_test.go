@@ -767,6 +767,33 @@ var table = wiretest.Table{
 	"DeleteVpcEndpoints": func() (query.Decodable, protocol.Output) {
 		return new(gen.DeleteVpcEndpointsRequest), new(gen.DeleteVpcEndpointsResult)
 	},
+	"CreateVpcEndpointServiceConfiguration": func() (query.Decodable, protocol.Output) {
+		return new(gen.CreateVpcEndpointServiceConfigurationRequest), new(gen.CreateVpcEndpointServiceConfigurationResult)
+	},
+	"DescribeVpcEndpointServiceConfigurations": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeVpcEndpointServiceConfigurationsRequest), new(gen.DescribeVpcEndpointServiceConfigurationsResult)
+	},
+	"ModifyVpcEndpointServiceConfiguration": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyVpcEndpointServiceConfigurationRequest), new(gen.ModifyVpcEndpointServiceConfigurationResult)
+	},
+	"DeleteVpcEndpointServiceConfigurations": func() (query.Decodable, protocol.Output) {
+		return new(gen.DeleteVpcEndpointServiceConfigurationsRequest), new(gen.DeleteVpcEndpointServiceConfigurationsResult)
+	},
+	"DescribeVpcEndpointServicePermissions": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeVpcEndpointServicePermissionsRequest), new(gen.DescribeVpcEndpointServicePermissionsResult)
+	},
+	"ModifyVpcEndpointServicePermissions": func() (query.Decodable, protocol.Output) {
+		return new(gen.ModifyVpcEndpointServicePermissionsRequest), new(gen.ModifyVpcEndpointServicePermissionsResult)
+	},
+	"DescribeVpcEndpointConnections": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeVpcEndpointConnectionsRequest), new(gen.DescribeVpcEndpointConnectionsResult)
+	},
+	"AcceptVpcEndpointConnections": func() (query.Decodable, protocol.Output) {
+		return new(gen.AcceptVpcEndpointConnectionsRequest), new(gen.AcceptVpcEndpointConnectionsResult)
+	},
+	"RejectVpcEndpointConnections": func() (query.Decodable, protocol.Output) {
+		return new(gen.RejectVpcEndpointConnectionsRequest), new(gen.RejectVpcEndpointConnectionsResult)
+	},
 	"CreateFlowLogs": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateFlowLogsRequest), new(gen.CreateFlowLogsResult)
 	},

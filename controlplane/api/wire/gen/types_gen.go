@@ -28,6 +28,18 @@ type AcceleratorTotalMemoryMiBRequest struct {
 	Max *int64
 }
 
+// AcceptVpcEndpointConnectionsRequest is the structure of that name in the model.
+type AcceptVpcEndpointConnectionsRequest struct {
+	DryRun         *bool
+	ServiceId      *string
+	VpcEndpointIds []string
+}
+
+// AcceptVpcEndpointConnectionsResult is the structure of that name in the model.
+type AcceptVpcEndpointConnectionsResult struct {
+	Unsuccessful []*UnsuccessfulItem `xml:"unsuccessful>item"`
+}
+
 // AcceptVpcPeeringConnectionRequest is the structure of that name in the model.
 type AcceptVpcPeeringConnectionRequest struct {
 	DryRun                 *bool
@@ -62,6 +74,14 @@ type ActiveInstance struct {
 type AddPrefixListEntry struct {
 	Cidr        *string
 	Description *string
+}
+
+// AddedPrincipal is the structure of that name in the model.
+type AddedPrincipal struct {
+	PrincipalType       *string `xml:"principalType"`
+	Principal           *string `xml:"principal"`
+	ServicePermissionId *string `xml:"servicePermissionId"`
+	ServiceId           *string `xml:"serviceId"`
 }
 
 // AdditionalDetail is the structure of that name in the model.
@@ -146,6 +166,15 @@ type AllocateHostsRequest struct {
 // AllocateHostsResult is the structure of that name in the model.
 type AllocateHostsResult struct {
 	HostIds []string `xml:"hostIdSet>item"`
+}
+
+// AllowedPrincipal is the structure of that name in the model.
+type AllowedPrincipal struct {
+	PrincipalType       *string `xml:"principalType"`
+	Principal           *string `xml:"principal"`
+	ServicePermissionId *string `xml:"servicePermissionId"`
+	Tags                []*Tag  `xml:"tagSet>item"`
+	ServiceId           *string `xml:"serviceId"`
 }
 
 // AlternatePathHint is the structure of that name in the model.
@@ -302,8 +331,6 @@ type AssociateClientVpnTargetNetworkRequest struct {
 	SubnetId            *string
 	ClientToken         *string
 	DryRun              *bool
-	AvailabilityZone    *string
-	AvailabilityZoneId  *string
 }
 
 // AssociateClientVpnTargetNetworkResult is the structure of that name in the model.
@@ -346,10 +373,8 @@ type AssociateRouteTableResult struct {
 
 // AssociateSubnetCidrBlockRequest is the structure of that name in the model.
 type AssociateSubnetCidrBlockRequest struct {
-	Ipv6IpamPoolId    *string
-	Ipv6NetmaskLength *int64
-	SubnetId          *string
-	Ipv6CidrBlock     *string
+	SubnetId      *string
+	Ipv6CidrBlock *string
 }
 
 // AssociateSubnetCidrBlockResult is the structure of that name in the model.
@@ -469,7 +494,6 @@ type AuthorizationRule struct {
 type AuthorizeClientVpnIngressRequest struct {
 	ClientVpnEndpointId *string
 	TargetNetworkCidr   *string
-	AccessGroupId       *string
 	AuthorizeAllGroups  *bool
 	Description         *string
 	ClientToken         *string
@@ -817,12 +841,6 @@ type ClientCertificateRevocationListStatus struct {
 	Message *string `xml:"message"`
 }
 
-// ClientConnectOptions is the structure of that name in the model.
-type ClientConnectOptions struct {
-	Enabled           *bool
-	LambdaFunctionArn *string
-}
-
 // ClientConnectResponseOptions is the structure of that name in the model.
 type ClientConnectResponseOptions struct {
 	Enabled           *bool                             `xml:"enabled"`
@@ -850,11 +868,6 @@ type ClientLoginBannerResponseOptions struct {
 	BannerText *string `xml:"bannerText"`
 }
 
-// ClientRouteEnforcementOptions is the structure of that name in the model.
-type ClientRouteEnforcementOptions struct {
-	Enforced *bool
-}
-
 // ClientRouteEnforcementResponseOptions is the structure of that name in the model.
 type ClientRouteEnforcementResponseOptions struct {
 	Enforced *bool `xml:"enforced"`
@@ -870,10 +883,8 @@ type ClientVpnAuthentication struct {
 
 // ClientVpnAuthenticationRequest is the structure of that name in the model.
 type ClientVpnAuthenticationRequest struct {
-	Type                    *string
-	ActiveDirectory         *DirectoryServiceAuthenticationRequest
-	MutualAuthentication    *CertificateAuthenticationRequest
-	FederatedAuthentication *FederatedAuthenticationRequest
+	Type                 *string
+	MutualAuthentication *CertificateAuthenticationRequest
 }
 
 // ClientVpnAuthorizationRuleStatus is the structure of that name in the model.
@@ -978,13 +989,6 @@ type ClientVpnTrustProvider struct {
 	PublicSigningKeyUrl *string `xml:"publicSigningKeyUrl"`
 }
 
-// ClientVpnTrustProviderRequest is the structure of that name in the model.
-type ClientVpnTrustProviderRequest struct {
-	TrustProviderType   *string
-	TenantId            *string
-	PublicSigningKeyUrl *string
-}
-
 // CloudWatchLogOptions is the structure of that name in the model.
 type CloudWatchLogOptions struct {
 	LogEnabled         *bool   `xml:"logEnabled"`
@@ -997,10 +1001,9 @@ type CloudWatchLogOptions struct {
 
 // ConnectionLogOptions is the structure of that name in the model.
 type ConnectionLogOptions struct {
-	Enabled                           *bool
-	CloudwatchLogGroup                *string
-	CloudwatchLogStream               *string
-	IncludeAuthorizationPolicyContext *bool
+	Enabled             *bool
+	CloudwatchLogGroup  *string
+	CloudwatchLogStream *string
 }
 
 // ConnectionLogResponseOptions is the structure of that name in the model.
@@ -1132,30 +1135,23 @@ type CreateCapacityReservationResult struct {
 
 // CreateClientVpnEndpointRequest is the structure of that name in the model.
 type CreateClientVpnEndpointRequest struct {
-	ClientCidrBlock               *string
-	ServerCertificateArn          *string
-	AuthenticationOptions         []*ClientVpnAuthenticationRequest
-	ConnectionLogOptions          *ConnectionLogOptions
-	DnsServers                    []string
-	TransportProtocol             *string
-	VpnPort                       *int64
-	Description                   *string
-	SplitTunnel                   *bool
-	DryRun                        *bool
-	ClientToken                   *string
-	TagSpecifications             []*TagSpecification
-	SecurityGroupIds              []string
-	VpcId                         *string
-	SelfServicePortal             *string
-	ClientConnectOptions          *ClientConnectOptions
-	SessionTimeoutHours           *int64
-	ClientLoginBannerOptions      *ClientLoginBannerOptions
-	ClientRouteEnforcementOptions *ClientRouteEnforcementOptions
-	DisconnectOnSessionTimeout    *bool
-	EndpointIpAddressType         *string
-	TrafficIpAddressType          *string
-	TransitGatewayConfiguration   *TransitGatewayConfigurationInputStructure
-	DevicePostureOptions          *DevicePostureOptions
+	ClientCidrBlock            *string
+	ServerCertificateArn       *string
+	AuthenticationOptions      []*ClientVpnAuthenticationRequest
+	ConnectionLogOptions       *ConnectionLogOptions
+	DnsServers                 []string
+	TransportProtocol          *string
+	VpnPort                    *int64
+	Description                *string
+	SplitTunnel                *bool
+	DryRun                     *bool
+	ClientToken                *string
+	TagSpecifications          []*TagSpecification
+	SecurityGroupIds           []string
+	VpcId                      *string
+	SessionTimeoutHours        *int64
+	ClientLoginBannerOptions   *ClientLoginBannerOptions
+	DisconnectOnSessionTimeout *bool
 }
 
 // CreateClientVpnEndpointResult is the structure of that name in the model.
@@ -1710,7 +1706,6 @@ type CreateTrafficMirrorSessionRequest struct {
 	NetworkInterfaceId    *string
 	TrafficMirrorTargetId *string
 	TrafficMirrorFilterId *string
-	PacketLength          *int64
 	SessionNumber         *int64
 	VirtualNetworkId      *int64
 	Description           *string
@@ -1727,13 +1722,12 @@ type CreateTrafficMirrorSessionResult struct {
 
 // CreateTrafficMirrorTargetRequest is the structure of that name in the model.
 type CreateTrafficMirrorTargetRequest struct {
-	NetworkInterfaceId            *string
-	NetworkLoadBalancerArn        *string
-	Description                   *string
-	TagSpecifications             []*TagSpecification
-	DryRun                        *bool
-	ClientToken                   *string
-	GatewayLoadBalancerEndpointId *string
+	NetworkInterfaceId     *string
+	NetworkLoadBalancerArn *string
+	Description            *string
+	TagSpecifications      []*TagSpecification
+	DryRun                 *bool
+	ClientToken            *string
 }
 
 // CreateTrafficMirrorTargetResult is the structure of that name in the model.
@@ -1808,6 +1802,23 @@ type CreateVpcEndpointRequest struct {
 type CreateVpcEndpointResult struct {
 	VpcEndpoint *VpcEndpoint `xml:"vpcEndpoint"`
 	ClientToken *string      `xml:"clientToken"`
+}
+
+// CreateVpcEndpointServiceConfigurationRequest is the structure of that name in the model.
+type CreateVpcEndpointServiceConfigurationRequest struct {
+	DryRun                  *bool
+	AcceptanceRequired      *bool
+	NetworkLoadBalancerArns []string
+	SupportedIpAddressTypes []string
+	SupportedRegions        []string
+	ClientToken             *string
+	TagSpecifications       []*TagSpecification
+}
+
+// CreateVpcEndpointServiceConfigurationResult is the structure of that name in the model.
+type CreateVpcEndpointServiceConfigurationResult struct {
+	ServiceConfiguration *ServiceConfiguration `xml:"serviceConfiguration"`
+	ClientToken          *string               `xml:"clientToken"`
 }
 
 // CreateVpcPeeringConnectionRequest is the structure of that name in the model.
@@ -2254,6 +2265,17 @@ type DeleteVpcBlockPublicAccessExclusionRequest struct {
 // DeleteVpcBlockPublicAccessExclusionResult is the structure of that name in the model.
 type DeleteVpcBlockPublicAccessExclusionResult struct {
 	VpcBlockPublicAccessExclusion *VpcBlockPublicAccessExclusion `xml:"vpcBlockPublicAccessExclusion"`
+}
+
+// DeleteVpcEndpointServiceConfigurationsRequest is the structure of that name in the model.
+type DeleteVpcEndpointServiceConfigurationsRequest struct {
+	DryRun     *bool
+	ServiceIds []string
+}
+
+// DeleteVpcEndpointServiceConfigurationsResult is the structure of that name in the model.
+type DeleteVpcEndpointServiceConfigurationsResult struct {
+	Unsuccessful []*UnsuccessfulItem `xml:"unsuccessful>item"`
 }
 
 // DeleteVpcEndpointsRequest is the structure of that name in the model.
@@ -3487,6 +3509,50 @@ type DescribeVpcBlockPublicAccessOptionsResult struct {
 	VpcBlockPublicAccessOptions *VpcBlockPublicAccessOptions `xml:"vpcBlockPublicAccessOptions"`
 }
 
+// DescribeVpcEndpointConnectionsRequest is the structure of that name in the model.
+type DescribeVpcEndpointConnectionsRequest struct {
+	DryRun     *bool
+	Filters    []*Filter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeVpcEndpointConnectionsResult is the structure of that name in the model.
+type DescribeVpcEndpointConnectionsResult struct {
+	VpcEndpointConnections []*VpcEndpointConnection `xml:"vpcEndpointConnectionSet>item"`
+	NextToken              *string                  `xml:"nextToken"`
+}
+
+// DescribeVpcEndpointServiceConfigurationsRequest is the structure of that name in the model.
+type DescribeVpcEndpointServiceConfigurationsRequest struct {
+	DryRun     *bool
+	ServiceIds []string
+	Filters    []*Filter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeVpcEndpointServiceConfigurationsResult is the structure of that name in the model.
+type DescribeVpcEndpointServiceConfigurationsResult struct {
+	ServiceConfigurations []*ServiceConfiguration `xml:"serviceConfigurationSet>item"`
+	NextToken             *string                 `xml:"nextToken"`
+}
+
+// DescribeVpcEndpointServicePermissionsRequest is the structure of that name in the model.
+type DescribeVpcEndpointServicePermissionsRequest struct {
+	DryRun     *bool
+	ServiceId  *string
+	Filters    []*Filter
+	MaxResults *int64
+	NextToken  *string
+}
+
+// DescribeVpcEndpointServicePermissionsResult is the structure of that name in the model.
+type DescribeVpcEndpointServicePermissionsResult struct {
+	AllowedPrincipals []*AllowedPrincipal `xml:"allowedPrincipals>item"`
+	NextToken         *string             `xml:"nextToken"`
+}
+
 // DescribeVpcEndpointServicesRequest is the structure of that name in the model.
 type DescribeVpcEndpointServicesRequest struct {
 	DryRun         *bool
@@ -3617,12 +3683,6 @@ type DetachVpnGatewayRequest struct {
 	DryRun       *bool
 }
 
-// DevicePostureOptions is the structure of that name in the model.
-type DevicePostureOptions struct {
-	TrustProviders []*ClientVpnTrustProviderRequest
-	Enabled        *bool
-}
-
 // DevicePostureResponseOptions is the structure of that name in the model.
 type DevicePostureResponseOptions struct {
 	TrustProviders []*ClientVpnTrustProvider `xml:"trustProviderSet>item"`
@@ -3645,11 +3705,6 @@ type DhcpOptions struct {
 // DirectoryServiceAuthentication is the structure of that name in the model.
 type DirectoryServiceAuthentication struct {
 	DirectoryId *string `xml:"directoryId"`
-}
-
-// DirectoryServiceAuthenticationRequest is the structure of that name in the model.
-type DirectoryServiceAuthenticationRequest struct {
-	DirectoryId *string
 }
 
 // DisableAllowedImagesSettingsRequest is the structure of that name in the model.
@@ -4404,12 +4459,6 @@ type FastLaunchSnapshotConfigurationResponse struct {
 type FederatedAuthentication struct {
 	SamlProviderArn            *string `xml:"samlProviderArn"`
 	SelfServiceSamlProviderArn *string `xml:"selfServiceSamlProviderArn"`
-}
-
-// FederatedAuthenticationRequest is the structure of that name in the model.
-type FederatedAuthenticationRequest struct {
-	SAMLProviderArn            *string
-	SelfServiceSAMLProviderArn *string
 }
 
 // Filter is the structure of that name in the model.
@@ -6548,24 +6597,19 @@ type ModifyCapacityReservationResult struct {
 
 // ModifyClientVpnEndpointRequest is the structure of that name in the model.
 type ModifyClientVpnEndpointRequest struct {
-	ClientVpnEndpointId           *string
-	ServerCertificateArn          *string
-	ConnectionLogOptions          *ConnectionLogOptions
-	DnsServers                    *DnsServersOptionsModifyStructure
-	VpnPort                       *int64
-	Description                   *string
-	SplitTunnel                   *bool
-	DryRun                        *bool
-	SecurityGroupIds              []string
-	VpcId                         *string
-	SelfServicePortal             *string
-	ClientConnectOptions          *ClientConnectOptions
-	SessionTimeoutHours           *int64
-	ClientLoginBannerOptions      *ClientLoginBannerOptions
-	ClientRouteEnforcementOptions *ClientRouteEnforcementOptions
-	DisconnectOnSessionTimeout    *bool
-	TransitGatewayConfiguration   *TransitGatewayConfigurationInputStructure
-	DevicePostureOptions          *DevicePostureOptions
+	ClientVpnEndpointId        *string
+	ServerCertificateArn       *string
+	ConnectionLogOptions       *ConnectionLogOptions
+	DnsServers                 *DnsServersOptionsModifyStructure
+	VpnPort                    *int64
+	Description                *string
+	SplitTunnel                *bool
+	DryRun                     *bool
+	SecurityGroupIds           []string
+	VpcId                      *string
+	SessionTimeoutHours        *int64
+	ClientLoginBannerOptions   *ClientLoginBannerOptions
+	DisconnectOnSessionTimeout *bool
 }
 
 // ModifyClientVpnEndpointResult is the structure of that name in the model.
@@ -6920,7 +6964,6 @@ type ModifyTrafficMirrorSessionRequest struct {
 	TrafficMirrorSessionId *string
 	TrafficMirrorTargetId  *string
 	TrafficMirrorFilterId  *string
-	PacketLength           *int64
 	SessionNumber          *int64
 	VirtualNetworkId       *int64
 	Description            *string
@@ -7007,6 +7050,39 @@ type ModifyVpcEndpointRequest struct {
 // ModifyVpcEndpointResult is the structure of that name in the model.
 type ModifyVpcEndpointResult struct {
 	Return *bool `xml:"return"`
+}
+
+// ModifyVpcEndpointServiceConfigurationRequest is the structure of that name in the model.
+type ModifyVpcEndpointServiceConfigurationRequest struct {
+	DryRun                        *bool
+	ServiceId                     *string
+	RemovePrivateDnsName          *bool
+	AcceptanceRequired            *bool
+	AddNetworkLoadBalancerArns    []string
+	RemoveNetworkLoadBalancerArns []string
+	AddSupportedIpAddressTypes    []string
+	RemoveSupportedIpAddressTypes []string
+	AddSupportedRegions           []string
+	RemoveSupportedRegions        []string
+}
+
+// ModifyVpcEndpointServiceConfigurationResult is the structure of that name in the model.
+type ModifyVpcEndpointServiceConfigurationResult struct {
+	Return *bool `xml:"return"`
+}
+
+// ModifyVpcEndpointServicePermissionsRequest is the structure of that name in the model.
+type ModifyVpcEndpointServicePermissionsRequest struct {
+	DryRun                  *bool
+	ServiceId               *string
+	AddAllowedPrincipals    []string
+	RemoveAllowedPrincipals []string
+}
+
+// ModifyVpcEndpointServicePermissionsResult is the structure of that name in the model.
+type ModifyVpcEndpointServicePermissionsResult struct {
+	AddedPrincipals []*AddedPrincipal `xml:"addedPrincipalSet>item"`
+	ReturnValue     *bool             `xml:"return"`
 }
 
 // ModifyVpcPeeringConnectionOptionsRequest is the structure of that name in the model.
@@ -7553,6 +7629,14 @@ type PrivateDnsDetails struct {
 	PrivateDnsName *string `xml:"privateDnsName"`
 }
 
+// PrivateDnsNameConfiguration is the structure of that name in the model.
+type PrivateDnsNameConfiguration struct {
+	State *string `xml:"state"`
+	Type  *string `xml:"type"`
+	Value *string `xml:"value"`
+	Name  *string `xml:"name"`
+}
+
 // PrivateDnsNameOptionsOnLaunch is the structure of that name in the model.
 type PrivateDnsNameOptionsOnLaunch struct {
 	HostnameType                    *string `xml:"hostnameType"`
@@ -7676,6 +7760,18 @@ type RegisterImageRequest struct {
 // RegisterImageResult is the structure of that name in the model.
 type RegisterImageResult struct {
 	ImageId *string `xml:"imageId"`
+}
+
+// RejectVpcEndpointConnectionsRequest is the structure of that name in the model.
+type RejectVpcEndpointConnectionsRequest struct {
+	DryRun         *bool
+	ServiceId      *string
+	VpcEndpointIds []string
+}
+
+// RejectVpcEndpointConnectionsResult is the structure of that name in the model.
+type RejectVpcEndpointConnectionsResult struct {
+	Unsuccessful []*UnsuccessfulItem `xml:"unsuccessful>item"`
 }
 
 // RejectVpcPeeringConnectionRequest is the structure of that name in the model.
@@ -8088,7 +8184,6 @@ type RestoreVolumeFromRecycleBinResult struct {
 type RevokeClientVpnIngressRequest struct {
 	ClientVpnEndpointId *string
 	TargetNetworkCidr   *string
-	AccessGroupId       *string
 	RevokeAllGroups     *bool
 	DryRun              *bool
 }
@@ -8366,6 +8461,28 @@ type SecurityGroupRuleRequest struct {
 type SecurityGroupRuleUpdate struct {
 	SecurityGroupRuleId *string
 	SecurityGroupRule   *SecurityGroupRuleRequest
+}
+
+// ServiceConfiguration is the structure of that name in the model.
+type ServiceConfiguration struct {
+	ServiceType                 []*ServiceTypeDetail         `xml:"serviceType>item"`
+	ServiceId                   *string                      `xml:"serviceId"`
+	ServiceName                 *string                      `xml:"serviceName"`
+	ServiceState                *string                      `xml:"serviceState"`
+	AvailabilityZoneIds         []string                     `xml:"availabilityZoneIdSet>item"`
+	AvailabilityZones           []string                     `xml:"availabilityZoneSet>item"`
+	AcceptanceRequired          *bool                        `xml:"acceptanceRequired"`
+	ManagesVpcEndpoints         *bool                        `xml:"managesVpcEndpoints"`
+	NetworkLoadBalancerArns     []string                     `xml:"networkLoadBalancerArnSet>item"`
+	GatewayLoadBalancerArns     []string                     `xml:"gatewayLoadBalancerArnSet>item"`
+	SupportedIpAddressTypes     []string                     `xml:"supportedIpAddressTypeSet>item"`
+	BaseEndpointDnsNames        []string                     `xml:"baseEndpointDnsNameSet>item"`
+	PrivateDnsName              *string                      `xml:"privateDnsName"`
+	PrivateDnsNameConfiguration *PrivateDnsNameConfiguration `xml:"privateDnsNameConfiguration"`
+	PayerResponsibility         *string                      `xml:"payerResponsibility"`
+	Tags                        []*Tag                       `xml:"tagSet>item"`
+	SupportedRegions            []*SupportedRegionDetail     `xml:"supportedRegionSet>item"`
+	RemoteAccessEnabled         *bool                        `xml:"remoteAccessEnabled"`
 }
 
 // ServiceDetail is the structure of that name in the model.
@@ -8810,6 +8927,12 @@ type SuccessfulInstanceCreditSpecificationItem struct {
 	InstanceId *string `xml:"instanceId"`
 }
 
+// SupportedRegionDetail is the structure of that name in the model.
+type SupportedRegionDetail struct {
+	Region       *string `xml:"region"`
+	ServiceState *string `xml:"serviceState"`
+}
+
 // Tag is the structure of that name in the model.
 type Tag struct {
 	Key   *string `xml:"key"`
@@ -8993,13 +9116,6 @@ type TransitGatewayConfigurationDescribeEndpointStructure struct {
 	TransitGatewayAttachmentId *string  `xml:"transitGatewayAttachmentId"`
 	AvailabilityZones          []string `xml:"availabilityZoneSet>item"`
 	AvailabilityZoneIds        []string `xml:"availabilityZoneIdSet>item"`
-}
-
-// TransitGatewayConfigurationInputStructure is the structure of that name in the model.
-type TransitGatewayConfigurationInputStructure struct {
-	TransitGatewayId    *string
-	AvailabilityZones   []string
-	AvailabilityZoneIds []string
 }
 
 // TransitGatewayRouteTableRoute is the structure of that name in the model.
@@ -9445,6 +9561,23 @@ type VpcEndpoint struct {
 	ResourceConfigurationArn *string                     `xml:"resourceConfigurationArn"`
 	ServiceRegion            *string                     `xml:"serviceRegion"`
 	PayerResponsibilities    []*PayerResponsibilityEntry `xml:"payerResponsibilitySet>item"`
+}
+
+// VpcEndpointConnection is the structure of that name in the model.
+type VpcEndpointConnection struct {
+	ServiceId               *string                     `xml:"serviceId"`
+	VpcEndpointId           *string                     `xml:"vpcEndpointId"`
+	VpcEndpointOwner        *string                     `xml:"vpcEndpointOwner"`
+	VpcEndpointState        *string                     `xml:"vpcEndpointState"`
+	CreationTimestamp       *time.Time                  `xml:"creationTimestamp"`
+	DnsEntries              []*DnsEntry                 `xml:"dnsEntrySet>item"`
+	NetworkLoadBalancerArns []string                    `xml:"networkLoadBalancerArnSet>item"`
+	GatewayLoadBalancerArns []string                    `xml:"gatewayLoadBalancerArnSet>item"`
+	IpAddressType           *string                     `xml:"ipAddressType"`
+	VpcEndpointConnectionId *string                     `xml:"vpcEndpointConnectionId"`
+	Tags                    []*Tag                      `xml:"tagSet>item"`
+	VpcEndpointRegion       *string                     `xml:"vpcEndpointRegion"`
+	PayerResponsibilities   []*PayerResponsibilityEntry `xml:"payerResponsibilitySet>item"`
 }
 
 // VpcIpv6CidrBlockAssociation is the structure of that name in the model.

@@ -293,8 +293,7 @@ func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 				v.Options = e
 			}
 		case "CertificateAuthorityArn":
-			v.CertificateAuthorityArn = d.Text(k)
-			d.Length(k, v.CertificateAuthorityArn, 20, 2048)
+			d.Refuse(k)
 		case "Tags":
 			v.Tags = []*Tag{}
 			for _, k := range d.Items(k, "member") {
@@ -306,7 +305,7 @@ func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 		case "KeyAlgorithm":
 			v.KeyAlgorithm = d.Enum(k, valuesKeyAlgorithm)
 		case "ManagedBy":
-			v.ManagedBy = d.Enum(k, valuesCertificateManagedBy)
+			d.Refuse(k)
 		default:
 			d.Unknown(k)
 		}
@@ -355,8 +354,6 @@ func (v *UpdateCertificateOptionsRequest) DecodeQuery(d *query.Decoder, n *query
 var valuesCertificateExport = []string{"ENABLED", "DISABLED"}
 
 var valuesCertificateKeyPairOrigin = []string{"AWS_MANAGED", "ACME", "CUSTOMER_PROVIDED"}
-
-var valuesCertificateManagedBy = []string{"CLOUDFRONT"}
 
 var valuesCertificateStatus = []string{"PENDING_VALIDATION", "ISSUED", "INACTIVE", "EXPIRED", "VALIDATION_TIMED_OUT", "REVOKED", "FAILED"}
 

@@ -216,10 +216,8 @@ type RequestCertificateRequest struct {
 	IdempotencyToken        *string
 	DomainValidationOptions []*DomainValidationOption
 	Options                 *CertificateOptions
-	CertificateAuthorityArn *string
 	Tags                    []*Tag
 	KeyAlgorithm            *string
-	ManagedBy               *string
 }
 
 // RequestCertificateResponse is the structure of that name in the model.
