@@ -165,7 +165,16 @@ type TargetGroup struct {
 	Settings   map[string]string `since:"9"` // see AllAttributes
 	// IPv6 says that targets are reached at IPv6 addresses. Only a dual-stack load balancer can use the group.
 	IPv6 bool `since:"11"`
+	// ClientAddress says whether targets see the clients' addresses: ClientAddressKept, ClientAddressStopped, or empty.
+	ClientAddress string `since:"11"`
 }
+
+// The values of TargetGroup.ClientAddress.
+const (
+	ClientAddressKept = "kept"
+	// ClientAddressStopped: it was kept, so hosts still carry the connections that began then.
+	ClientAddressStopped = "stopped"
+)
 
 // HealthCheck is how a target group's targets are looked at.
 type HealthCheck struct {
