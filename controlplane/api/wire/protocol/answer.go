@@ -45,6 +45,8 @@ func (p Protocol) AppendMembers(b []byte, out Output) []byte {
 		return document.CBOR(b, out.(document.Appender))
 	case RESTJSON:
 		return appendREST(b, out)
+	case RESTXML:
+		return appendRESTXML(b, out)
 	}
 	return out.(xmlenc.Appender).AppendXML(b)
 }
@@ -55,6 +57,9 @@ const prologue = `<?xml version="1.0" encoding="UTF-8"?>` + "\n"
 func (s *Service) AppendAnswer(b []byte, p Protocol, action, requestID string, out Output) []byte {
 	if !p.inXML() {
 		return p.AppendMembers(b, out)
+	}
+	if p == RESTXML {
+		return s.appendRESTXMLAnswer(b, action, out)
 	}
 	b = append(b, prologue+"<"...)
 	b = append(b, action...)

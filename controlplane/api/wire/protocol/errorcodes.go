@@ -10,11 +10,12 @@ import (
 // refusals has the codes that services have for what is refused before a handler runs, where
 // they differ from EC2's: clients try again, or ask for other credentials, by the code.
 var refusals = map[Protocol]map[string]apierr.Error{
-	AWSQuery: {
-		"UnauthorizedOperation": {Code: "AccessDenied", Status: 403},
-		"RequestLimitExceeded":  {Code: "Throttling", Status: 400},
-	},
-	JSON10: inDocuments, JSON11: inDocuments, RESTJSON: inREST(),
+	AWSQuery: inXML, RESTXML: inXML, JSON10: inDocuments, JSON11: inDocuments, RESTJSON: inREST(),
+}
+
+var inXML = map[string]apierr.Error{
+	"UnauthorizedOperation": {Code: "AccessDenied", Status: 403},
+	"RequestLimitExceeded":  {Code: "Throttling", Status: 400},
 }
 
 var inDocuments = map[string]apierr.Error{
@@ -48,9 +49,10 @@ var violations = []string{"UnknownParameter", "MissingParameter", "InvalidParame
 // EC2's codes. Handlers use their service's own codes, which stay as they are.
 func (s *Service) Refusal(e *apierr.Error) *apierr.Error {
 	out := *e
+	violates := slices.Contains(violations, e.Code) || s.Protocols[0] == RESTXML && e.Code == "SerializationException"
 	if own, ok := refusals[s.Protocols[0]][e.Code]; ok {
 		out.Code, out.Status = own.Code, own.Status
-	} else if s.Invalid != "" && slices.Contains(violations, e.Code) && s.Classes[e.Code] == "" {
+	} else if s.Invalid != "" && violates && s.Classes[e.Code] == "" {
 		out.Code = s.Invalid // a code in Classes is one that the service's model has too
 	}
 	return &out

@@ -23,14 +23,15 @@ type Request struct {
 	Form     url.Values // the action's parameters, in the Query protocols
 	Document []byte     // in the others
 	Payload  string     // the member that the document is, if it is one
+	Root     string     // the root element that the document must have, in REST-XML
 	Stale    bool       // the answer may be older than what others have read
 }
 
 // Read takes a request apart in one of the service's protocols. The parameters are not
 // looked at yet.
 func (s *Service) Read(p Protocol, r *http.Request, body []byte) (*Request, error) {
-	if p == RESTJSON {
-		return s.readREST(r, body)
+	if p.IsREST() {
+		return s.readREST(p, r, body)
 	}
 	if !p.inXML() {
 		return s.readDocument(p, r, body), nil
@@ -118,7 +119,7 @@ func (r *Request) Tree() (*query.Node, error) {
 		return query.ParseJSON(r.Document)
 	case CBOR:
 		return query.ParseCBOR(r.Document)
-	case RESTJSON:
+	case RESTJSON, RESTXML:
 		return r.tree()
 	}
 	return query.Parse(r.Form)
@@ -128,7 +129,7 @@ func (r *Request) Tree() (*query.Node, error) {
 // client token and the wish for a dry run. A document's is that of its bytes: clients write the
 // same parameters in the same way.
 func (r *Request) Digest() string {
-	if !r.Protocol.inXML() {
+	if r.Protocol > AWSQuery {
 		sum := sha256.Sum256(append([]byte{byte(r.Protocol)}, r.Form.Encode()+"\n"+string(r.Document)...))
 		return hex.EncodeToString(sum[:])
 	}

@@ -17,12 +17,13 @@ type Route struct {
 	Path           string // with members in braces: /snapshots/{snapshotId}/blocks
 	Status         int    // of the answer
 	Payload        string // the member that is the whole body; empty: the body is a document of members
+	Root           string // the root element of a body in XML
 	Headers        []string
 }
 
-// match returns the members that a path has, if it is the route's.
+// match returns the members that a path has, if it is the route's. Clients differ in whether they end a path with a slash.
 func (r *Route) match(path string) (url.Values, bool) {
-	want, have := strings.Split(r.Path, "/"), strings.Split(path, "/")
+	want, have := strings.Split(strings.TrimSuffix(r.Path, "/"), "/"), strings.Split(strings.TrimSuffix(path, "/"), "/")
 	if len(want) != len(have) {
 		return nil, false
 	}
@@ -58,12 +59,12 @@ func (s *Service) route(r *http.Request) (best *Route, members url.Values) {
 }
 
 // readREST reads a call whose members are in the path, the query string, headers and the body.
-func (s *Service) readREST(r *http.Request, body []byte) (*Request, error) {
+func (s *Service) readREST(p Protocol, r *http.Request, body []byte) (*Request, error) {
 	form, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
 		return nil, apierr.New("MalformedQueryString", "The query string contains a syntax error.")
 	}
-	out := &Request{Protocol: RESTJSON, Form: form, Document: body, Stale: form.Get("consistency") == "stale"}
+	out := &Request{Protocol: p, Form: form, Document: body, Stale: form.Get("consistency") == "stale"}
 	form.Del("consistency")
 	for name := range form {
 		if strings.HasPrefix(name, "X-Amz-") {
@@ -82,7 +83,7 @@ func (s *Service) readREST(r *http.Request, body []byte) (*Request, error) {
 	for name, values := range members {
 		form[name] = append(form[name], values...)
 	}
-	out.Action, out.Payload = route.Action, route.Payload
+	out.Action, out.Payload, out.Root = route.Action, route.Payload, route.Root
 	return out, nil
 }
 
@@ -91,7 +92,13 @@ func (r *Request) tree() (*query.Node, error) {
 	if r.Payload != "" {
 		return query.FromParts(nil, r.Form, r.Payload, r.Document)
 	}
-	root, err := query.ParseJSON(r.Document)
+	var root *query.Node
+	var err error
+	if r.Protocol == RESTXML {
+		root, err = query.ParseXML(r.Document, r.Root)
+	} else {
+		root, err = query.ParseJSON(r.Document)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -101,16 +108,20 @@ func (r *Request) tree() (*query.Node, error) {
 // appendREST appends an answer's headers, a line each, an empty line, and its body. Servers hand
 // it to each other so.
 func appendREST(b []byte, out Output) []byte {
+	b = appendHead(b, out)
+	if v, ok := out.(document.Payloaded); ok {
+		return append(b, v.Payload()...)
+	}
+	return append(b, document.JSON(nil, out.(document.Appender))...)
+}
+
+func appendHead(b []byte, out Output) []byte {
 	if v, ok := out.(document.Headed); ok {
 		v.EachHeader(func(name, value string) {
 			b = append(b, name+": "+strings.Map(printable, value)+"\n"...)
 		})
 	}
-	b = append(b, '\n')
-	if v, ok := out.(document.Payloaded); ok {
-		return append(b, v.Payload()...)
-	}
-	return append(b, document.JSON(nil, out.(document.Appender))...)
+	return append(b, '\n')
 }
 
 // printable drops what a header cannot have.
@@ -124,7 +135,7 @@ func printable(r rune) rune {
 // Open sets the headers of an answer that AppendAnswer made, and returns its status and its body.
 func (s *Service) Open(p Protocol, action string, h http.Header, answer []byte) (status int, body []byte) {
 	s.SetHead(p, h, nil)
-	if p != RESTJSON {
+	if !p.IsREST() {
 		return http.StatusOK, answer
 	}
 	for {

@@ -21,7 +21,7 @@ const (
 	JSON11
 	CBOR // Smithy's RPC v2
 	RESTJSON
-	RESTXML // only for refusals: no service here speaks it
+	RESTXML
 )
 
 // String is the protocol's name.
@@ -31,6 +31,9 @@ func (p Protocol) String() string {
 
 // inXML reports whether answers are XML; otherwise they are documents.
 func (p Protocol) inXML() bool { return p <= AWSQuery || p == RESTXML }
+
+// IsREST reports whether requests name their action by method and path.
+func (p Protocol) IsREST() bool { return p == RESTJSON || p == RESTXML }
 
 // Service describes an AWS service. The generator writes one from each published model.
 type Service struct {

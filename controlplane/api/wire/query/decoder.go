@@ -64,6 +64,9 @@ func (d *Decoder) Default(n *Node, defaults ...string) {
 
 // Struct checks that n can be a structure: it has parts and no value of its own.
 func (d *Decoder) Struct(n *Node) {
+	if n.Kind == Element && isSpace(n.Value) {
+		return
+	}
 	if n.Kind != Form {
 		d.is(n, Map)
 		return
@@ -105,6 +108,9 @@ func (d *Decoder) Require(given bool, n *Node, name string) {
 // text returns what was sent for a scalar. Some clients number it, as if it were the only
 // item of a list.
 func (d *Decoder) text(n *Node, kind Kind) (string, bool) {
+	if n.Kind == Element && len(n.kids) == 0 {
+		return n.Value, true
+	}
 	if n.Kind != Form {
 		return n.Value, d.is(n, kind)
 	}
@@ -331,6 +337,9 @@ func (d *Decoder) Count(n *Node, have, least, most int) {
 // Items returns the items of a list in order. wrap is the name between the list
 // and its numbers in AWS Query ("member"), empty for EC2 Query, whose lists are flat.
 func (d *Decoder) Items(n *Node, wrap string) []*Node {
+	if n.Kind == Element {
+		return d.elementItems(n, wrap)
+	}
 	if n.Kind != Form {
 		if !d.is(n, List) {
 			return nil

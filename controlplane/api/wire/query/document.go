@@ -28,11 +28,12 @@ const (
 	Bytes // as they are, not in base64
 	List
 	Map
+	Element // of XML: text, or elements
 )
 
 // String names a kind in messages.
 func (k Kind) String() string {
-	return [...]string{"text", "a string", "a number", "true or false", "bytes", "a list", "a structure"}[k]
+	return [...]string{"text", "a string", "a number", "true or false", "bytes", "a list", "a structure", "an element"}[k]
 }
 
 // Limits on documents. A request's length bounds them too.
@@ -171,7 +172,7 @@ func (n *Node) child(name string) *Node {
 
 // add puts a value into a list or map.
 func (n *Node) add(k *Node) error {
-	if n.Kind == Map {
+	if n.Kind != List {
 		if n.index[k.Name] != nil {
 			return fmt.Errorf("%q is specified more than once", apierr.Clip(k.Name))
 		}

@@ -1,6 +1,6 @@
 // Package query reads a request's parameters into a tree that the generated types decode
 // themselves from: forms as EC2 Query and AWS Query have them ("Filter.1.Value.2=x"), and
-// documents in JSON and CBOR. It is strict: what no type claims is an error.
+// documents in JSON, CBOR and XML. It is strict: what no type claims is an error.
 package query
 
 import (

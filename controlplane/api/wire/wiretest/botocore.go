@@ -47,7 +47,7 @@ type Sample struct {
 // botocoreNames are botocore's names of the protocols.
 var botocoreNames = map[protocol.Protocol]string{
 	protocol.EC2Query: "ec2", protocol.AWSQuery: "query", protocol.JSON10: "json", protocol.JSON11: "json",
-	protocol.CBOR: "smithy-rpc-v2-cbor", protocol.RESTJSON: "rest-json",
+	protocol.CBOR: "smithy-rpc-v2-cbor", protocol.RESTJSON: "rest-json", protocol.RESTXML: "rest-xml",
 }
 
 // writeInputs writes the script, a service's model and its list of members to a new folder.

@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/document"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 )
@@ -93,7 +94,7 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 		for range rounds {
 			_, out := sample()
 			alphabet := letters
-			if p == protocol.RESTJSON {
+			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON {
 				alphabet = []rune("abcXYZ019-_") // headers have no others
 			}
 			fill(r, reflect.ValueOf(out).Elem(), 0, alphabet)

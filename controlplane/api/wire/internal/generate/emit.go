@@ -16,6 +16,7 @@ import (
 var openEnums = []string{
 	"InstanceType", "SpotAllocationStrategy", "FleetOnDemandAllocationStrategy",
 	"AccountAttributeName", "VpcTenancy", "ExcessCapacityTerminationPolicy",
+	"VPCRegion", "CloudWatchRegion",
 }
 
 // answered are required members of EC2's requests that the actions themselves miss, as EC2
@@ -146,7 +147,7 @@ func (g *generator) types() error {
 // tag is what encoding/xml would need to write a member as AppendXML does. Answers do
 // not go that way; it is what their encoding is measured against, and it shows the name.
 func (g *generator) tag(structure string, m member) string {
-	if !g.outputs[structure] || !g.inXML() {
+	if !g.outputs[structure] || !g.hasForms() {
 		return ""
 	}
 	name := g.answerName(m)

@@ -52,7 +52,7 @@ func (g *generator) decoder(name string, enums map[string]bool) error {
 			given := "v." + field(m.Name) + " != nil"
 			if g.Shapes[m.Shape].Type == "list" {
 				given = "len(v." + field(m.Name) + ") > 0"
-				if !g.inXML() {
+				if !g.hasForms() {
 					given = "v." + field(m.Name) + " != nil" // a document can have an empty list
 				}
 			}
@@ -78,7 +78,7 @@ func (g *generator) decodeMember(m member, empty bool, enums map[string]bool) {
 	case "structure":
 		g.printf("\t\t\tif e := new(%s); d.Given(e, k) {\n\t\t\t\t%s = e\n\t\t\t}\n", m.Shape, f)
 	case "list", "map":
-		g.decodeItems(f, m.Shape, m.Flattened, enums)
+		g.decodeItems(f, m.Shape, m.Flattened || m.Location != "", enums)
 		if s.Max != nil || s.Min != nil && *s.Min > 0 {
 			least, most := bounds(s)
 			g.printf("\t\t\td.Count(k, len(%s), %d, %d)\n", f, least, min(most, math.MaxInt32))
@@ -107,7 +107,7 @@ func (g *generator) decodeItems(f, name string, flat bool, enums map[string]bool
 		return
 	}
 	wrap := ""
-	if !g.isEC2() && !g.isREST() && !s.Flattened && !flat {
+	if !g.isEC2() && (!g.isREST() || g.isRESTXML()) && !s.Flattened && !flat {
 		wrap = g.itemName(s)
 	}
 	g.printf("for _, k := range d.Items(k, %q) {\n", wrap)

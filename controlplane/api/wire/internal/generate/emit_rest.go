@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 )
 
@@ -18,6 +19,9 @@ func (g *generator) routes() {
 		if in.Payload != "" {
 			g.printf(", Payload: %q", in.Payload)
 		}
+		if g.isRESTXML() && op.Input.LocationName != "" {
+			g.printf(", Root: %q", op.Input.LocationName)
+		}
 		var headers []string
 		for _, m := range in.Members {
 			if m.Location == "header" {
@@ -30,6 +34,16 @@ func (g *generator) routes() {
 		g.printf("},\n")
 	}
 	g.printf("},\n")
+}
+
+// haveHeaders reports whether an answer has a member that is a header.
+func (g *generator) haveHeaders() bool {
+	for name := range g.outputs {
+		if slices.ContainsFunc(g.Shapes[name].Members, func(m member) bool { return m.Location == "header" }) {
+			return true
+		}
+	}
+	return false
 }
 
 // head emits, for answers of REST, the members that are headers, and the one that is the body.

@@ -14,7 +14,7 @@ import (
 func (g *generator) operations() error {
 	g.printf("\nimport %q\n", module+"/controlplane/api/wire/protocol")
 	g.printf("\n// Service describes %s.\nvar Service = &protocol.Service{\n", g.Metadata.FullName)
-	namespace := g.Metadata.XMLNamespace
+	namespace := g.namespace()
 	if g.isEC2() {
 		namespace += "/" // the model lacks the slash that EC2 sends
 	}
@@ -47,7 +47,7 @@ func (g *generator) operations() error {
 	g.printf("\n// Minimal has, by action, a smallest request that its type takes: what the model\n// requires and no more, with values that mean nothing.\nvar Minimal = map[string]string{\n")
 	for _, name := range g.actions {
 		in := g.Operations[name].Input.Shape
-		if !g.inXML() {
+		if !g.hasForms() {
 			text, err := json.Marshal(g.smallest(in))
 			if err != nil {
 				return err
@@ -64,7 +64,7 @@ func (g *generator) operations() error {
 }
 
 // protocols maps what models say to package protocol's names.
-var protocols = map[string]string{"ec2": "protocol.EC2Query", "query": "protocol.AWSQuery", "json1.0": "protocol.JSON10", "json1.1": "protocol.JSON11", "smithy-rpc-v2-cbor": "protocol.CBOR", "rest-json": "protocol.RESTJSON"}
+var protocols = map[string]string{"ec2": "protocol.EC2Query", "query": "protocol.AWSQuery", "json1.0": "protocol.JSON10", "json1.1": "protocol.JSON11", "smithy-rpc-v2-cbor": "protocol.CBOR", "rest-json": "protocol.RESTJSON", "rest-xml": "protocol.RESTXML"}
 
 // policyNames are the services that policies call otherwise than signatures do.
 var policyNames = map[string]string{"monitoring": "cloudwatch"}
@@ -138,7 +138,11 @@ func (g *generator) smallest(name string) any {
 		}
 		return out
 	case "list":
-		return []any{g.smallest(s.Member.Shape)}
+		items := []any{g.smallest(s.Member.Shape)}
+		if g.isRESTXML() && !s.Flattened {
+			return map[string]any{g.itemName(s): items} // each key stands for an element
+		}
+		return items
 	case "map":
 		return map[string]any{"x": g.smallest(s.Value.Shape)}
 	case "string":

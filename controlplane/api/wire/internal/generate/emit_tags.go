@@ -4,13 +4,13 @@ import "slices"
 
 // tagMembers are the members with which a request tags the resource that it is about. Other members, such as
 // ResourceTags, select resources.
-var tagMembers = []string{"Tags", "TagsList", "TagSpecifications"}
+var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags"}
 
 // tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
 func (g *generator) tagAccessors(request string) {
 	for _, m := range g.decoded(request) {
 		f, s := field(m.Name), g.Shapes[m.Shape]
-		if !slices.Contains(tagMembers, f) && f != "TagKeys" {
+		if !slices.Contains(tagMembers, f) && f != "TagKeys" && f != "RemoveTagKeys" {
 			continue
 		}
 		if g.goType(m.Shape) == "[]string" {

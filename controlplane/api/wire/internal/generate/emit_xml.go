@@ -12,9 +12,14 @@ func (g *generator) encoders() error {
 	for _, name := range sorted(g.outputs) {
 		g.printf("\n// AppendXML implements xmlenc.Appender.\nfunc (v *%s) AppendXML(b []byte) []byte {\n\tif v == nil {\n\t\treturn b\n\t}\n", name)
 		for _, m := range g.Shapes[name].Members {
-			g.encodeMember(m)
+			if m.Location == "" {
+				g.encodeMember(m)
+			}
 		}
 		g.printf("\treturn b\n}\n")
+		if g.isRESTXML() {
+			g.head(name)
+		}
 	}
 	for _, a := range sorted(g.void()) {
 		g.printf("\n// AppendXML implements xmlenc.Appender.\nfunc (v *%sResult) AppendXML(b []byte) []byte {\n", a)
@@ -31,7 +36,7 @@ func (g *generator) encoders() error {
 // their keys.
 func (g *generator) imports() {
 	var own []string
-	if !g.inXML() || len(g.more()) > 0 {
+	if !g.inXML() || len(g.more()) > 0 || g.haveHeaders() {
 		own = append(own, module+"/controlplane/api/wire/document")
 	}
 	if g.inXML() {

@@ -63,7 +63,7 @@ func run(actionsFile, out string) error {
 		if err != nil {
 			return err
 		}
-		list, err := lists.Read(s.name)
+		list, err := readList(filepath.Dir(actionsFile), s.name)
 		if err != nil {
 			return err
 		}
@@ -152,6 +152,16 @@ func readActions(file string) (out []*service, err error) {
 		s.actions = append(s.actions, f[1])
 	}
 	return out, nil
+}
+
+// readList reads a service's list of members beside actions.txt. The embedded copy would be stale in a generator that
+// was built earlier.
+func readList(dir, service string) (lists.List, error) {
+	text, err := os.ReadFile(filepath.Join(dir, "members", service+".txt"))
+	if err != nil {
+		return nil, fmt.Errorf("each service needs a list in gen/members: %w", err)
+	}
+	return lists.Parse("gen/members/"+service+".txt", string(text))
 }
 
 var qualified = regexp.MustCompile(`\b[a-z][a-z0-9]*\.([A-Z]\w*)`)

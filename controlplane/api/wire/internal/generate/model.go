@@ -50,6 +50,9 @@ type ref struct {
 	// Format is how documents have a time, if not as a number.
 	Format           string `json:"timestampFormat"`
 	IdempotencyToken bool   `json:"idempotencyToken"`
+	XMLNamespace     struct {
+		URI string `json:"uri"`
+	} `json:"xmlNamespace"`
 }
 
 type shape struct {
@@ -142,11 +145,26 @@ func (m *model) protocolName(p string) string {
 // isEC2 reports whether the service speaks EC2 Query.
 func (m *model) isEC2() bool { return m.Metadata.Protocol == "ec2" }
 
+// hasForms reports whether the service's requests are forms.
+func (m *model) hasForms() bool { return m.isEC2() || m.Metadata.Protocol == "query" }
+
 // inXML reports whether the service answers in XML; otherwise it is in documents.
-func (m *model) inXML() bool { return m.isEC2() || m.Metadata.Protocol == "query" }
+func (m *model) inXML() bool { return m.hasForms() || m.isRESTXML() }
+
+func (m *model) isRESTXML() bool { return m.Metadata.Protocol == "rest-xml" }
 
 // isREST reports whether requests name actions by method and path.
-func (m *model) isREST() bool { return m.Metadata.Protocol == "rest-json" }
+func (m *model) isREST() bool { return m.Metadata.Protocol == "rest-json" || m.isRESTXML() }
+
+// namespace returns the XML namespace of the service. A REST-XML model has it only on the requests that have a body.
+func (m *model) namespace() string {
+	for _, name := range sorted(m.Operations) {
+		if uri := m.Operations[name].Input.XMLNamespace.URI; uri != "" && m.isRESTXML() {
+			return uri
+		}
+	}
+	return m.Metadata.XMLNamespace
+}
 
 // signs is the service's name in signatures.
 func (m *model) signs() string { return cmp.Or(m.Metadata.SigningName, m.Metadata.EndpointPrefix) }

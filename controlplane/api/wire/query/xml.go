@@ -1,0 +1,123 @@
+package query
+
+import (
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+)
+
+// maxElementName bounds the paths that the nodes of a document repeat.
+const maxElementName = 64
+
+// ParseXML builds the tree of an XML document whose root element has the given name. No body is an empty document.
+// Sibling elements with the same name become one node of the kind List. Namespaces and attributes are ignored. A document
+// type declaration is refused, so there are no entities besides XML's own five.
+func ParseXML(body []byte, rootName string) (*Node, error) {
+	p := xmlParser{d: xml.NewDecoder(bytes.NewReader(bytes.TrimPrefix(body, []byte("\uFEFF"))))}
+	top := &Node{Kind: Element}
+	if err := p.content(top, 0); err != nil {
+		return nil, malformed(err.Error())
+	}
+	root := top.Kid(rootName)
+	switch {
+	case len(top.kids) == 0 && isSpace(top.Value):
+		root = &Node{}
+	case root == nil || root.Kind == List || len(top.kids) > 1 || !isSpace(root.Value):
+		return nil, malformed(fmt.Sprintf("it must be one element named %q that contains only elements", rootName))
+	}
+	root.Name, root.Kind, root.Value, root.HasValue = "", Map, "", true
+	root.setPaths("")
+	return root, nil
+}
+
+type xmlParser struct {
+	d    *xml.Decoder
+	seen int
+}
+
+// content reads the text or the children of the element n, and its end tag.
+func (p *xmlParser) content(n *Node, depth int) error {
+	var text strings.Builder
+	for {
+		t, err := p.d.Token()
+		if depth == 0 && errors.Is(err, io.EOF) {
+			t = xml.EndElement{}
+		} else if err != nil {
+			return err
+		}
+		switch t := t.(type) {
+		case xml.Directive:
+			return errors.New("document type declarations are not allowed")
+		case xml.CharData:
+			text.Write(t)
+		case xml.StartElement:
+			if err := p.child(n, t.Name.Local, depth+1); err != nil {
+				return err
+			}
+		case xml.EndElement:
+			if len(n.kids) == 0 {
+				n.Value = text.String()
+			} else if !isSpace(text.String()) {
+				return errors.New("it has text beside elements")
+			}
+			return nil
+		}
+	}
+}
+
+func (p *xmlParser) child(parent *Node, name string, depth int) error {
+	if p.seen++; p.seen > maxValues || depth > MaxDepth || len(name) > maxElementName {
+		return fmt.Errorf("more than %d elements, more than %d levels of nesting, or a name of more than %d bytes", maxValues, MaxDepth, maxElementName)
+	}
+	k := &Node{Name: name, Kind: Element, HasValue: true}
+	if err := p.content(k, depth); err != nil {
+		return err
+	}
+	list := parent.index[name]
+	if list == nil {
+		return parent.add(k)
+	}
+	if list.Kind != List {
+		first := *list
+		first.Name = "1"
+		*list = Node{Name: name, Kind: List, HasValue: true, kids: []*Node{&first}}
+	}
+	k.Name = strconv.Itoa(len(list.kids) + 1)
+	return list.add(k)
+}
+
+// setPaths gives n and all nodes below it their paths, which are known only when the lists are.
+func (n *Node) setPaths(path string) {
+	n.Path = path
+	for _, k := range n.kids {
+		k.setPaths(strings.TrimPrefix(path+"."+k.Name, "."))
+	}
+}
+
+func isSpace(s string) bool { return strings.Trim(s, " \t\r\n") == "" }
+
+// elementItems returns the items of a list in XML. wrap is the name of the items. It is empty if the list is flattened:
+// n is then the item itself.
+func (d *Decoder) elementItems(n *Node, wrap string) []*Node {
+	if wrap == "" {
+		return []*Node{n}
+	}
+	if !isSpace(n.Value) {
+		d.fail(malformed(fmt.Sprintf("%s must contain elements named %s", n.Path, wrap)))
+		return nil
+	}
+	for _, k := range n.kids {
+		if k.Name != wrap {
+			d.Unknown(k)
+			return nil
+		}
+	}
+	if len(n.kids) == 1 && n.kids[0].Kind == List {
+		return n.kids[0].kids
+	}
+	return n.kids
+}
