@@ -60,13 +60,15 @@ type Guests interface {
 // Config is what a Server needs from its agent.
 type Config struct {
 	Guests Guests
+	// Boots returns all boots with an interface in the VPC. Only Serve6 needs it.
+	Boots func(vpcID string) []*agentpb.Boot
 	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
 	// made by fn stay there.
 	InNamespace func(vpcID string, fn func() error) error
 	// Step is called with StepAnswered. May be nil.
 	Step func(instanceID string, epoch int64, step string, at time.Time)
-	// Answered is called with the type of each answer sent (OFFER, ACK, NAK), for metrics.
-	// May be nil.
+	// Answered is called with the type of each answer sent (OFFER, ACK and NAK; ADVERTISE, REPLY and
+	// ROUTER-ADVERTISEMENT for IPv6), for metrics. May be nil.
 	Answered func(kind string)
 	MTU      int          // of the guests' interfaces; 0 is 1500
 	Log      *slog.Logger // nil is slog.Default()
@@ -144,16 +146,7 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 		case err == nil:
 			s.receive(conn, ifc.HardwareAddr, seg, buf[:n])
 		case errors.Is(err, syscall.ENETDOWN), errors.Is(err, os.ErrDeadlineExceeded):
-			// A bridge that is down comes up again with its frames; one that was
-			// removed does not, whatever has its name later.
-			err := s.cfg.InNamespace(seg.VPCID, func() error {
-				now, err := net.InterfaceByName(seg.Device)
-				if err == nil && now.Index != ifc.Index {
-					err = errors.New("the bridge was recreated")
-				}
-				return err
-			})
-			if err != nil {
+			if err := s.sameBridge(seg, ifc); err != nil {
 				return err
 			}
 		default:
@@ -161,6 +154,18 @@ func (s *Server) loop(ctx context.Context, conn *packet.Conn, ifc *net.Interface
 		}
 	}
 	return nil
+}
+
+// sameBridge fails if a segment's bridge is no longer the given one. A bridge that is down comes
+// up again with its frames; one that was removed does not, whatever has its name later.
+func (s *Server) sameBridge(seg Segment, ifc *net.Interface) error {
+	return s.cfg.InNamespace(seg.VPCID, func() error {
+		now, err := net.InterfaceByName(seg.Device)
+		if err == nil && now.Index != ifc.Index {
+			err = errors.New("the bridge was recreated")
+		}
+		return err
+	})
 }
 
 // receive answers one frame. What is no valid request is dropped without a word, as a

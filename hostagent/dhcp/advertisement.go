@@ -1,0 +1,82 @@
+package dhcp
+
+import (
+	"encoding/binary"
+	"math"
+	"net"
+	"time"
+)
+
+// Flags and option types of a router advertisement (RFC 4861 and RFC 4191).
+const (
+	flagManaged   = 0x80 // addresses come from DHCPv6
+	flagOther     = 0x40 // and so do DNS servers
+	preferenceLow = 0x18
+	flagOnLink    = 0x80 // of a prefix; without the flag "autonomous", guests make no addresses from it
+
+	optionSourceMAC = 1
+	optionPrefix    = 3
+	optionMTU       = 5
+	optionRoute     = 24
+)
+
+// advertisement returns the router advertisement for one interface, without its checksum.
+//
+// A router's lifetime cannot exceed 18 hours, so a route option repeats the default route with the lifetime of a
+// lease. An interface without IPv6 addresses gets no default route, and loses the one that it had. The route of a
+// secondary interface has a low preference, so that a guest's packets leave through its primary interface.
+func advertisement(g guest6, routerMAC net.HardwareAddr) []byte {
+	const guestHops = 64
+	lease, route := uint32(leaseTime/time.Second), uint32(0)
+	if g.routed {
+		route = lease
+	}
+	var preference byte
+	if !g.primary {
+		preference = preferenceLow
+	}
+	be := binary.BigEndian
+	b := []byte{routerAdvertisement, 0, 0, 0, guestHops, flagManaged | flagOther | preference}
+	b = be.AppendUint16(b, uint16(min(route, math.MaxUint16)))
+	b = append(b, make([]byte, 8)...) // guests keep their own timers for neighbours
+
+	// The second byte of an option is its length in units of 8 bytes.
+	b = append(append(b, optionSourceMAC, 1), routerMAC...)
+	b = be.AppendUint32(append(b, optionMTU, 1, 0, 0), uint32(g.mtu))
+	b = append(b, optionPrefix, 4, byte(g.subnet.Bits()), flagOnLink)
+	b = be.AppendUint32(be.AppendUint32(b, lease), lease) // valid and preferred
+	b = append(append(b, 0, 0, 0, 0), g.subnet.Addr().AsSlice()...)
+	return be.AppendUint32(append(b, optionRoute, 1, 0, preference), route)
+}
+
+// advertiseAfter are the pauses between the unsolicited advertisements to one interface, from its last change on.
+// The last pause repeats. The first ones are short, because a guest may miss an advertisement while it boots or moves.
+var advertiseAfter = []time.Duration{4 * time.Second, 16 * time.Second, 10 * time.Minute}
+
+// schedule decides when interfaces get unsolicited advertisements, by MAC.
+type schedule map[string]scheduled
+
+type scheduled struct {
+	state string // what the interface had when the last change was noticed
+	sent  int    // since then
+	next  time.Time
+}
+
+// due returns the interfaces that need an advertisement now, and forgets those that are not among all.
+func (s *schedule) due(all []guest6, now time.Time) (out []guest6) {
+	next := make(schedule, len(all))
+	for _, g := range all {
+		e := (*s)[string(g.mac)]
+		if state := g.state(); e.state != state {
+			e = scheduled{state: state, next: now}
+		}
+		if !now.Before(e.next) {
+			e.next = now.Add(advertiseAfter[min(e.sent, len(advertiseAfter)-1)])
+			e.sent++
+			out = append(out, g)
+		}
+		next[string(g.mac)] = e
+	}
+	*s = next
+	return out
+}

@@ -1,0 +1,163 @@
+package dhcp
+
+import (
+	"encoding/binary"
+	"net"
+	"net/netip"
+	"slices"
+
+	"github.com/insomniacslk/dhcp/dhcpv6"
+	"github.com/insomniacslk/dhcp/iana"
+	"github.com/insomniacslk/dhcp/rfc1035label"
+)
+
+const (
+	// maxAssociations bounds the identity associations of a request, each of which needs an answer. Clients send one or two.
+	maxAssociations = 4
+	// maxDUID is the length of the longest client identifier (RFC 8415, section 11.1).
+	maxDUID = 130
+	// solicitAgain is the longest pause, in seconds, of a client that got no address. The default is an hour, and the
+	// interface may get an address at any time.
+	solicitAgain = 60
+)
+
+// parseRequest6 reads a client's message to a server. It refuses relayed messages, and those that RFC 8415,
+// section 16 has a server discard.
+func parseRequest6(payload []byte, server dhcpv6.DUID) (*dhcpv6.Message, bool) {
+	m, err := dhcpv6.MessageFromBytes(payload)
+	if err != nil {
+		return nil, false
+	}
+	client, to := m.Options.ClientID(), m.Options.ServerID()
+	associations := len(m.Options.IANA()) + len(m.Options.IAPD())
+	if to != nil && !server.Equal(to) || client != nil && len(client.ToBytes()) > maxDUID || associations > maxAssociations {
+		return nil, false
+	}
+	switch m.MessageType {
+	case dhcpv6.MessageTypeSolicit, dhcpv6.MessageTypeConfirm, dhcpv6.MessageTypeRebind:
+		return m, client != nil && to == nil
+	case dhcpv6.MessageTypeRequest, dhcpv6.MessageTypeRenew, dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline:
+		return m, client != nil && to != nil
+	case dhcpv6.MessageTypeInformationRequest:
+		return m, associations == 0
+	}
+	return nil, false
+}
+
+// answer6 returns the reply to a valid request (RFC 8415, section 18.3), or nil if there is none.
+func answer6(req *dhcpv6.Message, g guest6, server dhcpv6.DUID) *dhcpv6.Message {
+	rep := &dhcpv6.Message{MessageType: dhcpv6.MessageTypeReply, TransactionID: req.TransactionID}
+	rep.AddOption(dhcpv6.OptServerID(server))
+	if client := req.Options.ClientID(); client != nil {
+		rep.AddOption(dhcpv6.OptClientID(client))
+	}
+	switch req.MessageType {
+	case dhcpv6.MessageTypeRelease, dhcpv6.MessageTypeDecline: // the addresses stay the interface's
+		rep.AddOption(status(iana.StatusSuccess, "done"))
+		return rep
+	case dhcpv6.MessageTypeConfirm:
+		return confirm(req, rep, g)
+	case dhcpv6.MessageTypeInformationRequest:
+		rep.AddOption(dhcpv6.OptInformationRefreshTime(renewTime))
+	case dhcpv6.MessageTypeSolicit:
+		if req.GetOneOption(dhcpv6.OptionRapidCommit) != nil && len(g.addresses) > 0 {
+			rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionRapidCommit})
+			break
+		}
+		// With the highest preference, the client does not wait for other servers.
+		rep.MessageType = dhcpv6.MessageTypeAdvertise
+		rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionPreference, OptionData: []byte{255}})
+	}
+	addSettings(rep, g)
+	addAssociations(req, rep, g)
+	return rep
+}
+
+func status(code iana.StatusCode, text string) dhcpv6.Option {
+	return &dhcpv6.OptStatusCode{StatusCode: code, StatusMessage: text}
+}
+
+// confirm tells a client that has restarted whether it may keep its addresses. A guest that boots from the image of another
+// guest has that guest's lease, so an address of the right subnet is not enough.
+func confirm(req, rep *dhcpv6.Message, g guest6) *dhcpv6.Message {
+	var held []netip.Addr
+	for _, ia := range req.Options.IANA() {
+		held = append(held, addressesIn(ia)...)
+	}
+	switch {
+	case len(held) == 0:
+		return nil
+	case slices.ContainsFunc(held, func(a netip.Addr) bool { return !slices.Contains(g.addresses, a) }):
+		rep.AddOption(status(iana.StatusNotOnLink, "the address does not belong to this interface"))
+	default:
+		rep.AddOption(status(iana.StatusSuccess, "the addresses belong to this interface"))
+	}
+	return rep
+}
+
+func addressesIn(ia *dhcpv6.OptIANA) (out []netip.Addr) {
+	for _, o := range ia.Options.Addresses() {
+		if a, ok := netip.AddrFromSlice(o.IPv6Addr); ok {
+			out = append(out, a)
+		}
+	}
+	return out
+}
+
+// addSettings adds the options besides addresses. Some clients replace their whole resolver configuration with what
+// DHCPv6 gives them, so the search list goes with the servers, and is never sent without them.
+func addSettings(rep *dhcpv6.Message, g guest6) {
+	if len(g.dns) > 0 {
+		rep.AddOption(dhcpv6.OptDNS(g.dns...))
+		if len(g.search) > 0 {
+			rep.AddOption(dhcpv6.OptDomainSearchList(&rfc1035label.Labels{Labels: g.search}))
+		}
+	}
+	for _, server := range g.ntp { // an option holds one server (RFC 5908)
+		rep.AddOption(&dhcpv6.OptNTPServer{Suboptions: dhcpv6.Options{new(dhcpv6.NTPSuboptionSrvAddr(server))}})
+	}
+	rep.AddOption(&dhcpv6.OptionGeneric{OptionCode: dhcpv6.OptionSolMaxRT, OptionData: binary.BigEndian.AppendUint32(nil, solicitAgain)})
+}
+
+// addAssociations answers each identity association. The first one for addresses gets all addresses of the interface
+// that fit in a packet. As on EC2, prefixes are not delegated by DHCPv6: guests read them from the metadata service.
+func addAssociations(req, rep *dhcpv6.Message, g guest6) {
+	for _, asked := range req.Options.IAPD() {
+		ia := &dhcpv6.OptIAPD{IaId: asked.IaId}
+		ia.Options.Add(status(iana.StatusNoPrefixAvail, "prefixes are not delegated"))
+		rep.AddOption(ia)
+	}
+	var first *dhcpv6.OptIANA
+	for n, asked := range req.Options.IANA() {
+		ia := &dhcpv6.OptIANA{IaId: asked.IaId}
+		if n == 0 && len(g.addresses) > 0 {
+			first, ia.T1, ia.T2 = ia, renewTime, rebindTime
+		} else {
+			ia.Options.Add(status(iana.StatusNoAddrsAvail, "no address is assigned"))
+		}
+		rep.AddOption(ia)
+	}
+	const addressLen = 28 // of an option
+	room := (g.mtu - ip6Len - udpLen - len(rep.ToBytes())) / addressLen
+	add := func(ia *dhcpv6.OptIANA, o *dhcpv6.OptIAAddress) {
+		if room--; room >= 0 {
+			ia.Options.Add(o)
+		}
+	}
+	if first != nil {
+		for _, a := range g.addresses {
+			add(first, &dhcpv6.OptIAAddress{IPv6Addr: net.IP(a.AsSlice()), PreferredLifetime: leaseTime, ValidLifetime: leaseTime})
+		}
+	}
+	if req.MessageType != dhcpv6.MessageTypeRenew && req.MessageType != dhcpv6.MessageTypeRebind {
+		return
+	}
+	answered := rep.Options.IANA()
+	for n, asked := range req.Options.IANA() {
+		for _, a := range addressesIn(asked) {
+			if !slices.Contains(g.addresses, a) { // lifetimes of zero take it away
+				add(answered[n], &dhcpv6.OptIAAddress{IPv6Addr: net.IP(a.AsSlice())})
+			}
+		}
+	}
+}

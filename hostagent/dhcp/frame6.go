@@ -1,0 +1,122 @@
+package dhcp
+
+import (
+	"encoding/binary"
+	"net"
+	"net/netip"
+
+	"golang.org/x/net/bpf"
+	"golang.org/x/sys/unix"
+)
+
+const (
+	ip6Len = 40
+
+	serverPort6 = 547
+	clientPort6 = 546
+
+	// ICMPv6 types (RFC 4861, section 4).
+	routerSolicitation  = 133
+	routerAdvertisement = 134
+	// onLinkHops is the hop limit of neighbour discovery. It proves that no router forwarded the packet.
+	onLinkHops = 255
+)
+
+// frame6 is an IPv6 packet without extension headers, on Ethernet.
+type frame6 struct {
+	srcMAC, dstMAC net.HardwareAddr
+	src, dst       netip.Addr
+	protocol, hops byte
+	body           []byte // the ICMPv6 message or the UDP datagram, with its header
+}
+
+// parseFrame6 reads an Ethernet frame. Checksums are not verified, for the reason that parseFrame gives.
+func parseFrame6(b []byte) (frame6, bool) {
+	if len(b) < etherLen+ip6Len || binary.BigEndian.Uint16(b[12:]) != unix.ETH_P_IPV6 {
+		return frame6{}, false
+	}
+	ip := b[etherLen:]
+	end := ip6Len + int(binary.BigEndian.Uint16(ip[4:]))
+	if ip[0]>>4 != 6 || end > len(ip) {
+		return frame6{}, false
+	}
+	return frame6{
+		dstMAC: net.HardwareAddr(b[0:6:6]), srcMAC: net.HardwareAddr(b[6:12:12]),
+		src: netip.AddrFrom16([16]byte(ip[8:24])), dst: netip.AddrFrom16([16]byte(ip[24:40])),
+		protocol: ip[6], hops: ip[7], body: ip[ip6Len:end],
+	}, true
+}
+
+// solicitsRouter reports whether the frame is a valid router solicitation (RFC 4861, section 6.1.1).
+func (f frame6) solicitsRouter() bool {
+	const headerLen = 8
+	if f.protocol != unix.IPPROTO_ICMPV6 || f.hops != onLinkHops || len(f.body) < headerLen ||
+		f.body[0] != routerSolicitation || f.body[1] != 0 {
+		return false
+	}
+	for options := f.body[headerLen:]; len(options) > 0; options = options[8*int(options[1]):] {
+		if len(options) < 2 || options[1] == 0 || 8*int(options[1]) > len(options) {
+			return false
+		}
+	}
+	return true
+}
+
+// dhcpPayload returns the payload of a datagram that a client sent to the DHCPv6 server's port.
+func (f frame6) dhcpPayload() ([]byte, bool) {
+	if f.protocol != unix.IPPROTO_UDP || len(f.body) < udpLen || !f.src.IsLinkLocalUnicast() || f.src.Is4In6() {
+		return nil, false
+	}
+	n := int(binary.BigEndian.Uint16(f.body[4:]))
+	if n < udpLen || n > len(f.body) || binary.BigEndian.Uint16(f.body[2:]) != serverPort6 {
+		return nil, false
+	}
+	return f.body[udpLen:n], true
+}
+
+// toClient6 returns a datagram from the DHCPv6 server's port to the client's, without its checksum.
+func toClient6(payload []byte) []byte {
+	udp := make([]byte, udpLen, udpLen+len(payload))
+	binary.BigEndian.PutUint16(udp[0:], serverPort6)
+	binary.BigEndian.PutUint16(udp[2:], clientPort6)
+	binary.BigEndian.PutUint16(udp[4:], uint16(udpLen+len(payload)))
+	return append(udp, payload...)
+}
+
+// bytes encodes the frame, and fills in the checksum of its body.
+func (f frame6) bytes() []byte {
+	b := make([]byte, etherLen+ip6Len+len(f.body))
+	copy(b[0:6], f.dstMAC)
+	copy(b[6:12], f.srcMAC)
+	binary.BigEndian.PutUint16(b[12:], unix.ETH_P_IPV6)
+	ip := b[etherLen:]
+	ip[0], ip[6], ip[7] = 0x60, f.protocol, f.hops
+	binary.BigEndian.PutUint16(ip[4:], uint16(len(f.body)))
+	copy(ip[8:24], f.src.AsSlice())
+	copy(ip[24:40], f.dst.AsSlice())
+	body := ip[ip6Len:]
+	copy(body, f.body)
+	pseudo := sum(sum(0, ip[8:40]), []byte{0, f.protocol, ip[4], ip[5]})
+	check, at := ^sum(pseudo, body), 2
+	if f.protocol == unix.IPPROTO_UDP {
+		if at = 6; check == 0 {
+			check = 0xffff // 0 says that there is none
+		}
+	}
+	binary.BigEndian.PutUint16(body[at:], check)
+	return b
+}
+
+// filter6 passes only router solicitations and datagrams for the DHCPv6 server. All routed traffic of a subnet
+// passes its bridge, so the rest must not leave the kernel.
+var filter6 = []bpf.Instruction{
+	bpf.LoadAbsolute{Off: etherLen + 6, Size: 1}, // the next header
+	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_ICMPV6, SkipTrue: 2},
+	bpf.LoadAbsolute{Off: etherLen + ip6Len, Size: 1},
+	bpf.JumpIf{Cond: bpf.JumpEqual, Val: routerSolicitation, SkipTrue: 3, SkipFalse: 4},
+	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: unix.IPPROTO_UDP, SkipTrue: 3},
+	bpf.LoadAbsolute{Off: etherLen + ip6Len + 2, Size: 2},
+	bpf.JumpIf{Cond: bpf.JumpNotEqual, Val: serverPort6, SkipTrue: 1},
+	bpf.RetConstant{Val: 2048},
+	bpf.RetConstant{Val: 0},
+}

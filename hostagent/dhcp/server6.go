@@ -1,0 +1,167 @@
+package dhcp
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"os"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/insomniacslk/dhcp/dhcpv6"
+	"github.com/insomniacslk/dhcp/iana"
+	"github.com/mdlayher/packet"
+	"golang.org/x/net/bpf"
+	"golang.org/x/sys/unix"
+)
+
+// noticeEvery is how often a segment's interfaces are checked for changes that need an advertisement.
+const noticeEvery = 2 * time.Second
+
+// Segment6 is the bridge of a subnet with an IPv6 block.
+type Segment6 struct {
+	Segment
+	CIDR   netip.Prefix
+	Router netip.Addr // link-local; it must be the same on all hosts, as guests keep their routes when they migrate
+}
+
+// link6 is the router's side of a segment.
+type link6 struct {
+	*Server
+	seg Segment6
+	mac net.HardwareAddr // the router's
+}
+
+// Serve6 sends router advertisements and answers DHCPv6 on a segment, until ctx ends (then it returns nil) or its
+// socket fails. Every frame goes to the MAC of one guest, because bridges do not flood.
+func (s *Server) Serve6(ctx context.Context, seg Segment6) error {
+	filter, err := bpf.Assemble(filter6)
+	if err != nil {
+		return err
+	}
+	var conn *packet.Conn
+	var bridge *net.Interface
+	err = s.cfg.InNamespace(seg.VPCID, func() (err error) {
+		if bridge, err = net.InterfaceByName(seg.Device); err == nil {
+			conn, err = packet.Listen(bridge, packet.Raw, unix.ETH_P_IPV6, &packet.Config{Filter: filter})
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("listen for DHCPv6 on %s in %s: %w", seg.Device, seg.VPCID, err)
+	}
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
+	if err := (link6{s, seg, bridge.HardwareAddr}).loop(conn, bridge); ctx.Err() == nil {
+		return fmt.Errorf("answer DHCPv6 on %s in %s: %w", seg.Device, seg.VPCID, err)
+	}
+	return nil
+}
+
+// loop runs until the socket fails or its bridge is gone.
+func (l link6) loop(conn *packet.Conn, bridge *net.Interface) error {
+	send := func(f frame6, kind string) {
+		if _, err := conn.WriteTo(f.bytes(), &packet.Addr{HardwareAddr: f.dstMAC}); err != nil {
+			l.cfg.Log.Debug("cannot send to a guest", "type", kind, "vpc_id", l.seg.VPCID, "err", err) // its bridge may be down
+			return
+		}
+		l.cfg.Answered(kind)
+	}
+	var unsolicited schedule
+	var notice, look time.Time
+	for buf := make([]byte, 2048); ; {
+		if now := time.Now(); !now.Before(notice) {
+			if now.After(look) {
+				if err := l.sameBridge(l.seg.Segment, bridge); err != nil {
+					return err
+				}
+				look = now.Add(lookEvery)
+			}
+			for _, g := range unsolicited.due(l.guests(), now) {
+				send(l.advertise(g), kindAdvertisement)
+			}
+			notice = now.Add(noticeEvery)
+			_ = conn.SetReadDeadline(notice) // it fails only on a closed socket, and so does the read
+		}
+		switch n, _, err := conn.ReadFrom(buf); {
+		case err == nil:
+			if out, kind := l.respond(buf[:n]); kind != "" {
+				send(out, kind)
+			}
+		case !errors.Is(err, syscall.ENETDOWN) && !errors.Is(err, os.ErrDeadlineExceeded):
+			return err
+		}
+	}
+}
+
+// guests returns the segment's interfaces on this host.
+func (l link6) guests() (out []guest6) {
+	for _, b := range l.cfg.Boots(l.seg.VPCID) {
+		out = append(out, l.guestsOf(b, l.seg)...)
+	}
+	return out
+}
+
+// kindAdvertisement is what Config.Answered is called with for a router advertisement.
+const kindAdvertisement = "ROUTER-ADVERTISEMENT"
+
+// advertise returns the frame with an interface's router advertisement. It is a multicast packet in a unicast frame (RFC 6085).
+func (l link6) advertise(g guest6) frame6 {
+	return frame6{
+		srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: netip.IPv6LinkLocalAllNodes(),
+		protocol: unix.IPPROTO_ICMPV6, hops: onLinkHops, body: advertisement(g, l.mac),
+	}
+}
+
+// respond returns the answer to a guest's frame and its type, which is empty if there is no answer. Invalid frames are
+// not logged, as a guest can send anything. The sender's MAC decides who asks; a client's DUID plays no part.
+func (l link6) respond(b []byte) (out frame6, kind string) {
+	f, ok := parseFrame6(b)
+	if !ok {
+		return out, ""
+	}
+	g, ok := l.lookup6(l.seg, f.srcMAC)
+	if !ok || !l.allow(l.seg.Segment, f.srcMAC) {
+		return out, ""
+	}
+	if f.solicitsRouter() {
+		return l.advertise(g), kindAdvertisement
+	}
+	payload, ok := f.dhcpPayload()
+	if !ok {
+		return out, ""
+	}
+	server := &dhcpv6.DUIDLL{HWType: iana.HWTypeEthernet, LinkLayerAddr: l.mac}
+	req, ok := parseRequest6(payload, server)
+	if !ok {
+		return out, ""
+	}
+	g.takeOptions(l.cfg.Guests.VPC(l.seg.VPCID))
+	rep := answer6(req, g, server)
+	if rep == nil {
+		return out, ""
+	}
+	out = frame6{srcMAC: l.mac, dstMAC: g.mac, src: l.seg.Router, dst: f.src, protocol: unix.IPPROTO_UDP, hops: 1, body: toClient6(rep.ToBytes())}
+	return out, rep.MessageType.String()
+}
+
+// Lease6 describes what an interface on a segment gets by DHCPv6 and router advertisements, for people.
+func (s *Server) Lease6(seg Segment6, mac net.HardwareAddr) string {
+	g, ok := s.lookup6(seg, mac)
+	if !ok || len(g.addresses) == 0 {
+		return "no IPv6 address"
+	}
+	g.takeOptions(s.cfg.Guests.VPC(seg.VPCID))
+	var list []string
+	for _, a := range g.addresses {
+		list = append(list, a.String())
+	}
+	out := fmt.Sprintf("%s in %s router %s lease %v", strings.Join(list, ","), seg.CIDR, seg.Router, leaseTime)
+	if len(g.dns) > 0 {
+		out += " dns " + joined(g.dns)
+	}
+	return out
+}
