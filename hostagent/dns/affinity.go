@@ -2,7 +2,6 @@ package dns
 
 import (
 	"math/rand/v2"
-	"net"
 	"net/netip"
 	"slices"
 
@@ -39,8 +38,24 @@ func (z *zones) preferZone(m *dns.Msg, client netip.Addr) {
 			return err == nil && p.Contains(client)
 		})
 		if near && rand.Int32N(100) < node.AffinityPercent {
-			m.Answer = []dns.RR{&dns.A{Hdr: *m.Answer[0].Header(), A: net.ParseIP(node.Ip)}}
+			keepNode(m, node)
 			return
 		}
+	}
+}
+
+// keepNode removes the addresses of other nodes from an answer, unless that would leave it empty.
+func keepNode(m *dns.Msg, node *agentpb.Name) {
+	own := slices.DeleteFunc(slices.Clone(m.Answer), func(rr dns.RR) bool {
+		switch r := rr.(type) {
+		case *dns.A:
+			return r.A.String() != node.Ip
+		case *dns.AAAA:
+			return !slices.Contains(node.Ipv6, r.AAAA.String())
+		}
+		return true
+	})
+	if len(own) > 0 {
+		m.Answer = own
 	}
 }

@@ -164,6 +164,9 @@ func addresses(vpc *agentpb.VPC) []netip.Addr {
 			out = append(out, p.Masked().Addr().Next().Next())
 		}
 	}
+	if len(vpc.GetIpv6Cidrs()) > 0 {
+		out = append(out, Address6)
+	}
 	return out
 }
 
@@ -175,12 +178,12 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 	err = s.cfg.InNamespace(vpcID, func() error {
 		for _, a := range addrs {
 			at := netip.AddrPortFrom(a, port).String()
-			pc, err := lc.ListenPacket(context.Background(), "udp4", at)
+			pc, err := lc.ListenPacket(context.Background(), "udp", at)
 			if err != nil {
 				return err
 			}
 			servers = append(servers, &dns.Server{PacketConn: pc, Handler: h, UDPSize: dns.MinMsgSize})
-			l, err := lc.Listen(context.Background(), "tcp4", at)
+			l, err := lc.Listen(context.Background(), "tcp", at)
 			if err != nil {
 				return err
 			}

@@ -36,7 +36,7 @@ type zoneSet struct {
 	public  string // of public names, likewise
 	own     string // the domain that its instances get by DHCP, if that is another one
 	forward map[string][]record
-	reverse map[string][]string // in-addr.arpa name -> host names
+	reverse map[string][]string // in-addr.arpa or ip6.arpa name -> host names
 	above   map[string]int      // names within the domain that have no records, and how many below them do
 	ranges  []netip.Prefix
 
@@ -124,7 +124,12 @@ func (s *zoneSet) tell(n *agentpb.Name, by int) {
 		s.add(n.GetHost(), s.own, ip, by)
 		s.add(n.GetResource(), s.own, ip, by)
 	}
-	host := full(n.GetHost(), s.domain)
+	s.pointTo(full(n.GetHost(), s.domain), ip, by)
+	s.tellIPv6(n, by)
+}
+
+// pointTo adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.
+func (s *zoneSet) pointTo(host string, ip netip.Addr, by int) {
 	arpa, err := dns.ReverseAddr(ip.String())
 	if host == "" || err != nil {
 		return
@@ -222,7 +227,7 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 	switch {
 	case known, s.domain != "" && dns.IsSubDomain(s.domain, name):
 		s.answerForward(name, q, m)
-	case s.isReverse(name):
+	case s.isReverse(name), s.isReverse6(name):
 		s.answerReverse(name, q, m)
 	default:
 		return false
@@ -245,11 +250,10 @@ func (s *zoneSet) answerForward(name string, q dns.Question, m *dns.Msg) {
 		m.Rcode = dns.RcodeNameError
 		return
 	}
-	if q.Qtype != dns.TypeA && q.Qtype != dns.TypeANY {
-		return // the name is there, such a record is not
-	}
 	for _, r := range records {
-		m.Answer = append(m.Answer, &dns.A{Hdr: header(q.Name, dns.TypeA), A: net.IP(r.ip.AsSlice())})
+		if rr := addressRecord(q, r.ip); rr != nil {
+			m.Answer = append(m.Answer, rr)
+		}
 	}
 }
 

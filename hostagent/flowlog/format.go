@@ -17,7 +17,8 @@ type Interface struct {
 	ID, Account, VPC, Subnet, Instance, Region, ZoneID string
 
 	Primary   netip.Addr
-	Addresses []netip.Addr   // all private ones
+	Addresses []netip.Addr   // all private and IPv6 ones
+	Prefixes  []netip.Prefix // delegated IPv6 prefixes, each a /80
 	VPCs      []netip.Prefix // of its VPC
 }
 
@@ -134,6 +135,9 @@ func ofFlow(name string, i *Interface, k key, s sum) string {
 	case "action":
 		return k.Action
 	case "type":
+		if k.Src.Addr().Is6() {
+			return "IPv6"
+		}
 		return "IPv4"
 	case "flow-direction":
 		if k.Egress {
@@ -150,9 +154,9 @@ func ofFlow(name string, i *Interface, k key, s sum) string {
 	return ""
 }
 
-// shown is the address as records have it: of the interface's own, always the primary.
+// shown is the address as records have it: for the interface's own IPv4 addresses, always the primary.
 func (i *Interface) shown(a netip.Addr) netip.Addr {
-	if i.has(a) {
+	if a.Is4() && i.has(a) {
 		return i.Primary
 	}
 	return a

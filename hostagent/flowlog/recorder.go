@@ -19,6 +19,9 @@ import (
 // and the interval has a SKIPDATA line: a guest that scans the net costs no more memory.
 const maxRecords = 10000
 
+// delegatedBits is the length of an interface's IPv6 prefixes.
+const delegatedBits = 80
+
 // Log is one flow log.
 type Log struct {
 	ID       string
@@ -39,11 +42,12 @@ type File struct {
 
 // Recorder gathers the flows of one VPC. It is used by one goroutine.
 type Recorder struct {
-	logs    []Log
-	byAddr  map[netip.Addr][]at
-	windows map[windowKey]*window
-	last    map[flowKey]counts
-	first   bool // the next look is the first: what there is already flowed before
+	logs     []Log
+	byAddr   map[netip.Addr][]at
+	byPrefix map[netip.Prefix][]at
+	windows  map[windowKey]*window
+	last     map[flowKey]counts
+	first    bool // the next look is the first: what there is already flowed before
 }
 
 type at struct {
@@ -74,7 +78,7 @@ func NewRecorder() *Recorder {
 
 // Set makes these the logs. Windows of those that stay go on.
 func (r *Recorder) Set(logs []Log, now time.Time) {
-	r.logs, r.byAddr = logs, map[netip.Addr][]at{}
+	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]at{}, map[netip.Prefix][]at{}
 	keep := map[windowKey]bool{}
 	for l := range logs {
 		for n := range logs[l].Interfaces {
@@ -86,6 +90,9 @@ func (r *Recorder) Set(logs []Log, now time.Time) {
 			}
 			for _, a := range nic.Addresses {
 				r.byAddr[a] = append(r.byAddr[a], at{l, nic})
+			}
+			for _, p := range nic.Prefixes {
+				r.byPrefix[p] = append(r.byPrefix[p], at{l, nic})
 			}
 		}
 	}
@@ -154,7 +161,11 @@ func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 		if egress {
 			end = k.Src.Addr()
 		}
-		for _, a := range r.byAddr[end] {
+		owners := r.byAddr[end]
+		if owners == nil && end.Is6() {
+			owners = r.byPrefix[netip.PrefixFrom(end, delegatedBits).Masked()]
+		}
+		for _, a := range owners {
 			if l := &r.logs[a.log]; l.Traffic == "ALL" || l.Traffic == k.Action {
 				r.windows[windowKey{l.ID, a.nic.ID}].add(k, c, flags, now)
 			}

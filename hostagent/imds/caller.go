@@ -21,8 +21,8 @@ const (
 // vpc is the service in one VPC. It is the handler of its requests.
 type vpc struct {
 	*Server
-	id   string
-	hint chan struct{}
+	id          string
+	hint, hint6 chan struct{} // for the listeners of IPv4 and of IPv6
 
 	mu      sync.Mutex
 	callers map[netip.Addr]*caller
@@ -137,6 +137,9 @@ func (l *limitListener) Accept() (net.Conn, error) {
 
 // enter counts a connection of the address, and returns how to take it off again.
 func (v *vpc) enter(ip netip.Addr) (leave func(), ok bool) {
+	if !admits(v.cfg.Guests.Boot(v.id, ip), ip) {
+		return nil, false
+	}
 	c, _ := v.caller(ip)
 	if c == nil {
 		v.mu.Lock()

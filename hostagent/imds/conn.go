@@ -30,7 +30,8 @@ func (c *conn) limitHops(ttl int) error {
 	if err != nil {
 		return err
 	}
-	return control(rc, func(fd int) error { return unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_TTL, ttl) })
+	level, name := hopOption(c.ip)
+	return control(rc, func(fd int) error { return unix.SetsockoptInt(fd, level, name, ttl) })
 }
 
 // control runs fn on a socket's descriptor.

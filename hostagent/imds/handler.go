@@ -52,7 +52,7 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	case c == nil, !c.allow(v.cfg.Rate, v.cfg.Now()):
 		// An address without a boot is one whose assignment has not come yet.
 		fail(w, http.StatusServiceUnavailable)
-	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled":
+	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)): // the latter on a connection that was open before
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:
 		v.put(w, r, c, t.boot)

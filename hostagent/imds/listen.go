@@ -26,16 +26,18 @@ const giveUpAfter = 20 * time.Second
 // further than the hop limit: those of instances that require tokens. The others'
 // must be accepted from anywhere in the guest, because version 1 knows no hop limit
 // and the request is not known when the SYN is.
-func synackLimits(boots []*agentpb.Boot, vpcID string) map[netip.Addr]int {
+func synackLimits(boots []*agentpb.Boot, vpcID string, ipv6 bool) map[netip.Addr]int {
 	out := map[netip.Addr]int{}
 	for _, b := range boots {
 		if b.GetMetadata().GetHttpTokens() != "required" {
 			continue
 		}
 		for _, n := range b.GetInterfaces() {
-			ip, err := netip.ParseAddr(n.GetPrivateIp())
-			if err == nil && ip.Is4() && n.GetVpcId() == vpcID {
-				out[ip] = hopLimit(b)
+			for _, text := range append([]string{n.GetPrivateIp()}, n.GetIpv6Addresses()...) {
+				ip, err := netip.ParseAddr(text)
+				if err == nil && ip.Is6() == ipv6 && n.GetVpcId() == vpcID && admits(b, ip) {
+					out[ip] = hopLimit(b)
+				}
 			}
 		}
 	}
@@ -46,13 +48,16 @@ func synackLimits(boots []*agentpb.Boot, vpcID string) map[netip.Addr]int {
 // one address (SO_REUSEPORT), with a program in the kernel that chooses by the
 // caller's address. A SYN-ACK takes its TTL from the listening socket.
 type group struct {
+	at        netip.AddrPort
 	serve     func(net.Listener)
 	listeners []*net.TCPListener // in the kernel's order; never closed one by one, which would renumber them
 	index     map[int]int        // TTL -> place in listeners
 	limits    map[netip.Addr]int
 }
 
-func newGroup(serve func(net.Listener)) *group { return &group{serve: serve, index: map[int]int{}} }
+func newGroup(at netip.AddrPort, serve func(net.Listener)) *group {
+	return &group{at: at, serve: serve, index: map[int]int{}}
+}
 
 // apply makes the group such that SYN-ACKs to the addresses have these TTLs, and all
 // others openTTL. It runs inside the namespace.
@@ -80,6 +85,7 @@ func (g *group) need(ttl int) error {
 	if _, ok := g.index[ttl]; ok {
 		return nil
 	}
+	level, name := hopOption(g.at.Addr())
 	lc := net.ListenConfig{Control: func(_, _ string, rc syscall.RawConn) error {
 		return control(rc, func(fd int) error {
 			return cmp.Or(
@@ -89,11 +95,11 @@ func (g *group) need(ttl int) error {
 				unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_FREEBIND, 1),
 				// An answer that dies at its hop limit is not sent for ever.
 				unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(giveUpAfter.Milliseconds())),
-				unix.SetsockoptInt(fd, unix.IPPROTO_IP, unix.IP_TTL, ttl))
+				unix.SetsockoptInt(fd, level, name, ttl))
 		})
 	}}
 	lc.SetMultipathTCP(false)
-	l, err := lc.Listen(context.Background(), "tcp4", Address.String())
+	l, err := lc.Listen(context.Background(), "tcp", g.at.String())
 	if err != nil {
 		return err
 	}
@@ -120,10 +126,15 @@ func (g *group) choose(limits map[netip.Addr]int) error {
 // SYN-ACKs of those past it are not limited; their tokens' answers still are.
 const maxChosen = 2000
 
+// netOffset is SKF_NET_OFF: offsets count from the IP header.
+const netOffset = 0xfff00000
+
 // program is classic BPF: load the source address, compare it with each that is
 // limited, and return the place of its listener.
 func (g *group) program(limits map[netip.Addr]int) []unix.SockFilter {
-	const netOffset = 0xfff00000 // SKF_NET_OFF: from the IP header on
+	if g.at.Addr().Is6() {
+		return g.program6(limits)
+	}
 	prog := []unix.SockFilter{{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: netOffset + 12}}
 	addrs := slices.SortedFunc(maps.Keys(limits), netip.Addr.Compare)
 	for _, ip := range addrs[:min(len(addrs), maxChosen)] {

@@ -99,6 +99,12 @@ func New(cfg Config) (*Server, error) {
 // One Serve a VPC at a time; when it has returned, the next can begin at once.
 func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	v := s.vpc(vpcID)
+	return v.listen(ctx, Address, v.hint)
+}
+
+// listen serves at one address. It looks at the hop limits again at each hint.
+func (v *vpc) listen(ctx context.Context, at netip.AddrPort, hint <-chan struct{}) error {
+	s, vpcID := v.Server, v.id
 	caller := ctx
 	ctx, cancel := context.WithCancelCause(caller)
 	defer cancel(nil)
@@ -112,7 +118,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 		ErrorLog:       slog.NewLogLogger(s.cfg.Log.Handler(), slog.LevelDebug),
 	}
 	var wg sync.WaitGroup
-	group := newGroup(func(l net.Listener) {
+	group := newGroup(at, func(l net.Listener) {
 		wg.Go(func() {
 			if err := srv.Serve(&limitListener{l, v}); ctx.Err() == nil {
 				cancel(err)
@@ -131,7 +137,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 	timer := time.NewTicker(refreshEvery)
 	defer timer.Stop()
 	for {
-		err := s.cfg.InNamespace(vpcID, func() error { return group.apply(synackLimits(s.cfg.Guests.Boots(vpcID), vpcID)) })
+		err := s.cfg.InNamespace(vpcID, func() error { return group.apply(synackLimits(s.cfg.Guests.Boots(vpcID), vpcID, at.Addr().Is6())) })
 		if err != nil {
 			return fmt.Errorf("listen for metadata requests in %s: %w", vpcID, err)
 		}
@@ -142,7 +148,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 				return nil
 			}
 			return fmt.Errorf("serve metadata in %s: %w", vpcID, context.Cause(ctx))
-		case <-v.hint:
+		case <-hint:
 		case <-timer.C:
 		}
 	}
@@ -151,9 +157,12 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 // Changed is a hint that boots of the VPC came, went or changed. Hop limits are
 // looked at again soon even without it.
 func (s *Server) Changed(vpcID string) {
-	select {
-	case s.vpc(vpcID).hint <- struct{}{}:
-	default:
+	v := s.vpc(vpcID)
+	for _, hint := range []chan struct{}{v.hint, v.hint6} {
+		select {
+		case hint <- struct{}{}:
+		default:
+		}
 	}
 }
 
@@ -176,7 +185,7 @@ func (s *Server) vpc(id string) *vpc {
 	defer s.mu.Unlock()
 	v := s.vpcs[id]
 	if v == nil {
-		v = &vpc{Server: s, id: id, callers: map[netip.Addr]*caller{}, hint: make(chan struct{}, 1)}
+		v = &vpc{Server: s, id: id, callers: map[netip.Addr]*caller{}, hint: make(chan struct{}, 1), hint6: make(chan struct{}, 1)}
 		s.vpcs[id] = v
 	}
 	return v

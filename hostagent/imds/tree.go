@@ -124,6 +124,9 @@ func (t *tree) network(m *agentpb.Metadata) {
 			hostname, public = cmp.Or(m.GetHostname(), hostname), cmp.Or(m.GetPublicHostname(), public)
 			t.set("local-ipv4", n.GetPrivateIp())
 			t.set("mac", mac)
+			if all := n.GetIpv6Addresses(); len(all) > 0 && !n.GetLocal() {
+				t.set("ipv6", all[0])
+			}
 			t.set("public-ipv4", n.GetPublicIp())
 			if n.GetPublicIp() != "" {
 				t.set("public-hostname", public)
@@ -151,6 +154,7 @@ func (t *tree) network(m *agentpb.Metadata) {
 			t.set(at+"public-hostname", public)
 		}
 		t.addresses(at, n)
+		t.ipv6(at, n)
 	}
 }
 

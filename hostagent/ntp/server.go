@@ -17,6 +17,9 @@ import (
 // Address is where guests find the service.
 var Address = netip.MustParseAddrPort("169.254.169.123:123")
 
+// Address6 is where guests find it over IPv6.
+var Address6 = netip.MustParseAddrPort("[fd00:ec2::123]:123")
+
 const (
 	// maxRate is EC2's limit of packets a second and network interface to link-local services.
 	maxRate    = 1024
@@ -54,11 +57,18 @@ func New(cfg Config) *Server {
 
 // Serve answers in the VPC's namespace until ctx ends (then nil) or its socket fails.
 // Another Serve may follow at once.
-func (s *Server) Serve(ctx context.Context, vpcID string) error {
+func (s *Server) Serve(ctx context.Context, vpcID string) error { return s.serve(ctx, vpcID, Address) }
+
+// Serve6 is like Serve, for Address6.
+func (s *Server) Serve6(ctx context.Context, vpcID string) error {
+	return s.serve(ctx, vpcID, Address6)
+}
+
+func (s *Server) serve(ctx context.Context, vpcID string, at netip.AddrPort) error {
 	var conn *net.UDPConn
 	err := s.cfg.InNamespace(vpcID, func() error {
 		lc := net.ListenConfig{Control: socketOptions}
-		pc, err := lc.ListenPacket(ctx, "udp4", Address.String())
+		pc, err := lc.ListenPacket(ctx, "udp", at.String())
 		if err == nil {
 			conn = pc.(*net.UDPConn)
 		}
