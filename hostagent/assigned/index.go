@@ -25,7 +25,7 @@ func (a *Set) Index() *Index {
 }
 
 // Index has boots by VPC and address, by VPC and MAC, and by VPC, and the ids of interfaces by
-// VPC and address.
+// VPC and address or delegated prefix.
 type Index struct {
 	ByAddress, ByMAC map[string]*agentpb.Boot
 	ByVPC            map[string][]*agentpb.Boot
@@ -51,6 +51,12 @@ func newIndex(items map[string]*agentpb.Item) *Index {
 			x.Interfaces[n.VpcId+"/"+n.PrivateIp] = n.Id
 			for _, a := range n.Secondary {
 				x.Interfaces[n.VpcId+"/"+a.PrivateIp] = n.Id
+			}
+			for _, a := range n.Ipv6Addresses {
+				x.ByAddress[n.VpcId+"/"+a], x.Interfaces[n.VpcId+"/"+a] = b, n.Id
+			}
+			for _, p := range n.Ipv6Prefixes {
+				x.Interfaces[n.VpcId+"/"+p] = n.Id
 			}
 			if !vpcs[n.VpcId] {
 				vpcs[n.VpcId] = true

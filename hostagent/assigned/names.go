@@ -62,9 +62,14 @@ func namesIn(v *agentpb.VPC, n *agentpb.Neighbour) (out []*agentpb.Name) {
 			continue
 		}
 		for _, name := range n.Names {
-			if name.PublicName != "" {
-				out = append(out, &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName})
+			if name.PublicName == "" {
+				continue
 			}
+			public := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
+			if name.Ipv6Resource == name.PublicName { // of a dual-stack load balancer
+				public.Ipv6Resource, public.Ipv6 = name.Ipv6Resource, name.Ipv6
+			}
+			out = append(out, public)
 		}
 		break
 	}

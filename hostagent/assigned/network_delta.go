@@ -2,6 +2,7 @@ package assigned
 
 import (
 	"maps"
+	"slices"
 	"strconv"
 
 	"github.com/micacloud/mica/proto/agentpb"
@@ -23,12 +24,12 @@ type shares struct {
 func claims(item *agentpb.Item) (out []string) {
 	if r := item.GetRemote(); r != nil {
 		out = append(out, r.VpcId+"/"+r.PrivateIp, r.VpcId+"/"+r.Mac)
-		for _, a := range r.Secondary {
+		for _, a := range slices.Concat(r.Secondary, r.Ipv6Addresses, r.Ipv6Prefixes) {
 			out = append(out, r.VpcId+"/"+a)
 		}
 	}
 	if n := item.GetNeighbour(); n != nil {
-		for _, a := range n.Addresses {
+		for _, a := range slices.Concat(n.Addresses, n.Ipv6Addresses, n.Ipv6Prefixes) {
 			out = append(out, n.VpcId+"/"+a)
 		}
 	}
@@ -40,6 +41,9 @@ func claimsOf(n *agentpb.Interface) []string {
 	out := []string{n.VpcId + "/" + n.PrivateIp, n.VpcId + "/" + n.Mac}
 	for _, a := range n.Secondary {
 		out = append(out, n.VpcId+"/"+a.PrivateIp)
+	}
+	for _, a := range slices.Concat(n.Ipv6Addresses, n.Ipv6Prefixes) {
+		out = append(out, n.VpcId+"/"+a)
 	}
 	return out
 }
@@ -201,7 +205,7 @@ func (a *Set) concerned(s *shares) map[string]bool {
 					near[v.Id] = false
 				}
 				for _, subnet := range v.Subnets {
-					for _, r := range subnet.Routes {
+					for _, r := range slices.Concat(subnet.Routes, subnet.Ipv6Routes) {
 						take("remote/" + r.Target)
 					}
 				}

@@ -2,6 +2,7 @@ package assigned
 
 import (
 	"fmt"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -77,7 +78,8 @@ func needs(b *agentpb.Boot, need, vpcs map[string]bool, item func(key string) *a
 		}
 		for _, g := range n.Groups {
 			need["group/"+g] = true
-			for _, r := range item("group/" + g).GetGroup().GetRules() {
+			group := item("group/" + g).GetGroup()
+			for _, r := range slices.Concat(group.GetRules(), group.GetIpv6Rules()) {
 				need["group/"+r.Group], need["list/"+r.PrefixList] = true, true
 			}
 		}
@@ -132,13 +134,14 @@ func (a *Set) KeepsSome() bool {
 	return a.keeps
 }
 
-// Members are the addresses by group that are not in the groups' items: those of neighbours, and of
+// Members are the addresses and delegated prefixes by group that are not in the groups' items: those of neighbours, and of
 // kept guests, which the servers do not count.
 func (a *Set) Members() map[string][]string {
 	out := map[string][]string{}
 	a.Each("nic/", func(i *agentpb.Item) {
-		for _, g := range i.GetNeighbour().GetGroups() {
-			out[g] = append(out[g], i.GetNeighbour().Addresses...)
+		n := i.GetNeighbour()
+		for _, g := range n.GetGroups() {
+			out[g] = append(append(append(out[g], n.Addresses...), n.Ipv6Addresses...), n.Ipv6Prefixes...)
 		}
 	})
 	a.Each("boot/", func(i *agentpb.Item) {
@@ -147,7 +150,7 @@ func (a *Set) Members() map[string][]string {
 		}
 		for _, n := range i.GetBoot().Interfaces {
 			for _, g := range n.Groups {
-				out[g] = append(out[g], n.PrivateIp)
+				out[g] = append(append(append(out[g], n.PrivateIp), n.Ipv6Addresses...), n.Ipv6Prefixes...)
 				for _, s := range n.Secondary {
 					out[g] = append(out[g], s.PrivateIp)
 				}

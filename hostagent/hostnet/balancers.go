@@ -34,6 +34,10 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 // openToAll puts an interface into a group that allows everything. A network load balancer need not have security groups.
 func openToAll(v *plan.VPC, i *plan.Interface) {
 	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
+	if len(i.IPv6) > 0 {
+		all = append(all, all[0])
+		all[1].CIDR = netip.PrefixFrom(netip.IPv6Unspecified(), 0)
+	}
 	i.Groups = []string{"sg-" + strings.TrimPrefix(i.ID, "eni-")}
-	v.Groups = append(v.Groups, plan.Group{ID: i.Groups[0], Members: []netip.Addr{i.PrivateIP}, Ingress: all, Egress: all})
+	v.Groups = append(v.Groups, plan.Group{ID: i.Groups[0], Members: append([]netip.Addr{i.PrivateIP}, i.IPv6...), Ingress: all, Egress: all})
 }

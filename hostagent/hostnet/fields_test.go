@@ -15,11 +15,13 @@ import (
 // input. The fields that are listed are used elsewhere.
 func TestEveryFieldReachesThePlan(t *testing.T) {
 	var r reader
-	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan")
+	eachField(t, &agentpb.Interface{}, r.iface, "vpc_id", "device_index", "attachment", "detach", "lan", "ipv6_lan_ids")
 	eachField(t, &agentpb.Remote{}, r.remote, "vpc_id")
 	eachField(t, &agentpb.Subnet{}, r.subnet, "zone")
-	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "zones", "cloud_domains")
+	eachField(t, &agentpb.VPC{}, r.vpc, "domain", "names", "flat", "dhcp", "public_domain", "forwarders", "zones", "cloud_domains")
 	eachField(t, &agentpb.Group{}, r.group, "vpc_id", "flat")
+	eachField(t, &agentpb.ACL{}, r.acl)
+	eachField(t, &agentpb.PrefixList{}, r.list)
 	eachField(t, &agentpb.Rule{Protocol: 6}, func(m *agentpb.Rule) any { return r.group(&agentpb.Group{Rules: []*agentpb.Rule{m}}) })
 	eachField(t, &agentpb.ACLEntry{Protocol: 6}, func(m *agentpb.ACLEntry) any { return r.acl(&agentpb.ACL{Entries: []*agentpb.ACLEntry{m}}) })
 }
@@ -30,7 +32,7 @@ func eachField[M proto.Message, V any](t *testing.T, base M, read func(M) V, els
 	for i := range fields.Len() {
 		f := fields.Get(i)
 		// One of these texts is good for the field.
-		matters := slices.ContainsFunc([]string{"10.0.0.1", "10.0.0.0/8", "02:00:00:00:00:01"}, func(text string) bool {
+		matters := slices.ContainsFunc([]string{"10.0.0.1", "10.0.0.0/8", "2001:db8::/64", "02:00:00:00:00:01"}, func(text string) bool {
 			changed := proto.CloneOf(base)
 			set(changed.ProtoReflect(), f, text)
 			return !reflect.DeepEqual(read(base), read(changed))
@@ -53,6 +55,8 @@ func set(m protoreflect.Message, f protoreflect.FieldDescriptor, text string) {
 		v = protoreflect.ValueOfInt32(1)
 	case protoreflect.Int64Kind:
 		v = protoreflect.ValueOfInt64(1)
+	case protoreflect.Fixed64Kind:
+		v = protoreflect.ValueOfUint64(1)
 	case protoreflect.EnumKind:
 		v = protoreflect.ValueOfEnum(1)
 	case protoreflect.MessageKind:

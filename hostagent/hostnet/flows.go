@@ -57,7 +57,15 @@ func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) f
 	for _, s := range n.Secondary {
 		add(s.PrivateIp)
 	}
-	for _, c := range set.VPC(n.VpcId).GetCidrs() {
+	for _, a := range n.Ipv6Addresses {
+		add(a)
+	}
+	for _, c := range n.Ipv6Prefixes {
+		if p, err := netip.ParsePrefix(c); err == nil {
+			i.Prefixes = append(i.Prefixes, p)
+		}
+	}
+	for _, c := range slices.Concat(set.VPC(n.VpcId).GetCidrs(), set.VPC(n.VpcId).GetIpv6Cidrs()) {
 		if p, err := netip.ParsePrefix(c); err == nil {
 			i.VPCs = append(i.VPCs, p)
 		}

@@ -7,6 +7,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// delegatedBits is the length of every IPv6 prefix that is delegated to an interface.
+const delegatedBits = 80
+
 // guests answers the services' questions from the assignments.
 type guests struct{ set *assigned.Set }
 
@@ -28,7 +31,11 @@ func (g guests) VPC(vpcID string) *agentpb.VPC { return g.set.WithNames(vpcID) }
 
 // InterfaceAt implements dns.VPCs.
 func (g guests) InterfaceAt(vpcID string, a netip.Addr) string {
-	return g.set.Index().Interfaces[vpcID+"/"+a.String()]
+	interfaces := g.set.Index().Interfaces
+	if id := interfaces[vpcID+"/"+a.String()]; id != "" || !a.Is6() {
+		return id
+	}
+	return interfaces[vpcID+"/"+netip.PrefixFrom(a, delegatedBits).Masked().String()]
 }
 
 // names answers the resolver's.

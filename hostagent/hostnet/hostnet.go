@@ -77,7 +77,10 @@ func New(cfg Config) (*Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	n.dhcp = dhcp.New(dhcp.Config{Guests: guests{cfg.Set}, InNamespace: n.kernel.InNamespace, Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, Log: cfg.Log})
+	n.dhcp = dhcp.New(dhcp.Config{
+		Guests: guests{cfg.Set}, Boots: guests{cfg.Set}.Boots, InNamespace: n.kernel.InNamespace,
+		Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, Log: cfg.Log,
+	})
 	n.ntp = ntp.New(ntp.Config{InNamespace: n.kernel.InNamespace, Answered: counted.NTP, Log: cfg.Log})
 	n.api = api.New(api.Config{Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Log: cfg.Log})
 	n.dns = dns.New(dns.Config{VPCs: names{guests{cfg.Set}}, Resolvers: cfg.Resolvers, InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log})
@@ -341,6 +344,12 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 		}
 		seg := dhcp.Segment{VPCID: i.VpcId, SubnetID: i.SubnetId, Device: plan.BridgeName(i.SubnetId)}
 		out = append(out, fmt.Sprintf("%s %s", i.Id, n.dhcp.Lease(seg, mac)))
+		for _, s := range n.cfg.Set.VPC(i.VpcId).GetSubnets() {
+			if block, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil && s.Id == i.SubnetId {
+				seg6 := dhcp.Segment6{Segment: seg, CIDR: block, Router: plan.RouterLinkLocal}
+				out = append(out, fmt.Sprintf("%s %s", i.Id, n.dhcp.Lease6(seg6, mac)))
+			}
+		}
 	}
 	return out
 }

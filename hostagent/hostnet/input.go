@@ -84,6 +84,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {
 				openToAll(v, &i)
 			}
+			i.DenyInternet6 = len(i.IPv6) > 0 && item.GetNat().GetBalancer().GetAttributes()["ipv6.deny_all_igw_traffic"] == "true"
 			v.Interfaces = append(v.Interfaces, i)
 		}
 	})
@@ -120,7 +121,7 @@ func (r *reader) addr(what, s string) netip.Addr {
 }
 
 func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
-	out := &plan.VPC{ID: v.Id, InternetGateway: v.InternetGateway, DNS: v.DnsSupport}
+	out := &plan.VPC{ID: v.Id, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
 	for _, c := range v.Cidrs {
 		out.CIDRs = append(out.CIDRs, r.prefix(v.Id, c))
 	}
@@ -132,7 +133,7 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 	}
 	for _, p := range v.Peerings {
 		x := plan.Peering{ID: p.Id, VPC: p.VpcId}
-		for _, c := range p.Cidrs {
+		for _, c := range slices.Concat(p.Cidrs, p.Ipv6Cidrs) {
 			x.CIDRs = append(x.CIDRs, r.prefix(p.Id, c))
 		}
 		out.Peerings = append(out.Peerings, x)
@@ -150,17 +151,25 @@ func (r *reader) subnet(s *agentpb.Subnet) plan.Subnet {
 			out.Routes = append(out.Routes, plan.SubnetRoute{To: to, Target: t.Target})
 		}
 	}
+	if s.Ipv6Cidr != "" {
+		out.CIDR6 = r.prefix(s.Id, s.Ipv6Cidr)
+	}
+	for _, t := range s.Ipv6Routes {
+		if to := r.prefix(s.Id, t.Destination); to.Addr().Is6() {
+			out.Routes = append(out.Routes, plan.SubnetRoute{To: to, Target: t.Target})
+		}
+	}
 	return out
 }
 
 func (r *reader) acl(l *agentpb.ACL) plan.ACL {
 	out := plan.ACL{ID: l.Id}
-	for _, e := range l.Entries {
+	for _, e := range slices.Concat(l.Entries, l.Ipv6Entries) {
 		x := plan.ACLEntry{Allow: e.Allow, Protocol: int(e.Protocol), CIDR: r.prefix(l.Id, e.Cidr), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}
 		switch e.Protocol {
 		case plan.ProtocolTCP, plan.ProtocolUDP:
 			x.FromPort, x.ToPort = int(e.FromPort), int(e.ToPort)
-		case plan.ProtocolICMP:
+		case plan.ProtocolICMP, plan.ProtocolICMPv6:
 			x.ICMPType, x.ICMPCode = int(e.FromPort), int(e.ToPort)
 		}
 		if e.Egress {
@@ -174,7 +183,7 @@ func (r *reader) acl(l *agentpb.ACL) plan.ACL {
 
 func (r *reader) list(l *agentpb.PrefixList) plan.PrefixList {
 	out := plan.PrefixList{ID: l.GetId()}
-	for _, c := range l.GetCidrs() {
+	for _, c := range slices.Concat(l.GetCidrs(), l.GetIpv6Cidrs()) {
 		out.CIDRs = append(out.CIDRs, r.prefix(l.Id, c))
 	}
 	return out
@@ -195,7 +204,7 @@ func (r *reader) named(v *plan.VPC, groups map[string]*agentpb.Group) {
 	}
 	for _, id := range slices.Sorted(maps.Keys(others)) {
 		if g := groups[id]; g != nil && g.VpcId != v.ID {
-			members := r.group(&agentpb.Group{Id: g.Id, Members: g.Members})
+			members := r.group(&agentpb.Group{Id: g.Id, Members: g.Members, Ipv6Members: g.Ipv6Members})
 			members.VPC = g.VpcId
 			v.Groups = append(v.Groups, members)
 		}
@@ -210,6 +219,7 @@ func (r *reader) iface(n *agentpb.Interface) plan.Interface {
 	out := plan.Interface{
 		ID: n.Id, SubnetID: n.SubnetId, MAC: mac, PrivateIP: r.addr(n.Id, n.PrivateIp), PublicIP: r.addr(n.Id, n.PublicIp),
 		Groups: n.Groups, SourceDestCheck: n.SourceDestCheck,
+		IPv6: r.addrs(n.Id, n.Ipv6Addresses), Prefixes6: r.prefixes(n.Id, n.Ipv6Prefixes),
 	}
 	for _, s := range n.Secondary {
 		out.Secondary = append(out.Secondary, plan.PrivateAddress{IP: r.addr(n.Id, s.PrivateIp), Public: r.addr(n.Id, s.PublicIp)})
@@ -223,6 +233,7 @@ func (r *reader) remote(n *agentpb.Remote) plan.Remote {
 		r.errs = append(r.errs, fmt.Errorf("%s: %w", n.Id, err))
 	}
 	out := plan.Remote{ID: n.Id, SubnetID: n.SubnetId, MAC: mac, PrivateIP: r.addr(n.Id, n.PrivateIp), Host: r.addr(n.Id, n.Host), Port: int(n.Port)}
+	out.IPv6, out.Prefixes6 = r.addrs(n.Id, n.Ipv6Addresses), r.prefixes(n.Id, n.Ipv6Prefixes)
 	for _, s := range n.Secondary {
 		out.Secondary = append(out.Secondary, r.addr(n.Id, s))
 	}
@@ -231,10 +242,10 @@ func (r *reader) remote(n *agentpb.Remote) plan.Remote {
 
 func (r *reader) group(g *agentpb.Group) plan.Group {
 	out := plan.Group{ID: g.Id}
-	for _, m := range g.Members {
-		out.Members = append(out.Members, r.addr(g.Id, m))
+	for _, m := range slices.Concat(g.Members, g.Ipv6Members) {
+		r.addMember(&out, m)
 	}
-	for _, p := range g.Rules {
+	for _, p := range slices.Concat(g.Rules, g.Ipv6Rules) {
 		rule := plan.Rule{ID: p.Id, Protocol: int(p.Protocol), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1, Group: p.Group, PrefixList: p.PrefixList}
 		if p.Cidr != "" {
 			rule.CIDR = r.prefix(p.Id, p.Cidr)
@@ -242,7 +253,7 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 		switch p.Protocol {
 		case plan.ProtocolTCP, plan.ProtocolUDP:
 			rule.FromPort, rule.ToPort = int(p.FromPort), int(p.ToPort)
-		case plan.ProtocolICMP:
+		case plan.ProtocolICMP, plan.ProtocolICMPv6:
 			rule.ICMPType, rule.ICMPCode = int(p.FromPort), int(p.ToPort)
 		}
 		if p.Egress {
@@ -254,13 +265,13 @@ func (r *reader) group(g *agentpb.Group) plan.Group {
 	return out
 }
 
-// with returns a group with further members.
+// with returns a group with further members. Those of both families are in its Members.
 func with(g *agentpb.Group, members []string) *agentpb.Group {
 	if len(members) == 0 {
 		return g
 	}
 	out := proto.CloneOf(g)
-	out.Members = append(out.Members, members...)
+	out.Members, out.Ipv6Members = slices.Concat(out.Members, out.Ipv6Members, members), nil
 	slices.Sort(out.Members)
 	out.Members = slices.Compact(out.Members)
 	return out
