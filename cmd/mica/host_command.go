@@ -116,6 +116,7 @@ func showHost(cmd *cobra.Command, c *adminClient, args []string) error {
 		fmt.Fprintf(w, "  disk        %s\n", diskOf(&h.HostView))
 	}
 	fmt.Fprintf(w, "  volumes     %d\n", h.Volumes)
+	showEdge(w, h.Edge)
 	if h.Trouble != "" {
 		fmt.Fprintf(w, "  problem     %s\n", h.Trouble)
 	}

@@ -180,6 +180,8 @@ type network interface {
 	Leases(b *agentpb.Boot) []string
 	// LANs checks the devices of the assigned LANs.
 	LANs() []*agentpb.LANStatus
+	// Edge describes the host's BGP sessions and its way out for IPv6.
+	Edge() *agentpb.EdgeStatus
 	// Answers reports whether a guest answers at an interface's primary address.
 	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
 	// Probe sends one packet in an interface's place.
@@ -284,6 +286,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
 		Set: a.set, Kernel: c.Kernel, Disk: c.Disk, Metrics: c.Metrics, Log: c.Log,
 		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
+		EdgeChanged: a.status.hint,
 		Measured: func(m *agentpb.Measurement) {
 			if c.GuestMetrics {
 				a.measured.put(m)

@@ -57,6 +57,7 @@ type Config struct {
 	Listen     []string       // addresses that Mica will listen on; empty ones are left out
 	PublicPool netip.Prefix   // routed by this host; zero for none
 	PoolOnLAN  bool           // it is a range of a network of this host
+	BGP        bool           // the host has BGP peers
 	VPCs       []netip.Prefix // ranges of VPCs that guests will be in
 	TunnelPort int            // UDP port of tunnels from other hosts; 0 is VXLAN's own
 	StorageDir string         // where images and volumes are, if not in DataDir
@@ -82,6 +83,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.forwardPolicy, h.otherFirewalls,
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
+		h.bgpSessions,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.fsyncTime, h.clock,
 	}

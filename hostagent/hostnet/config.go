@@ -9,6 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/micacloud/mica/hostagent/assigned"
+	"github.com/micacloud/mica/hostagent/bgp"
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -18,6 +19,8 @@ import (
 type Settings struct {
 	PublicPool netip.Prefix
 	PoolOnLAN  bool // the pool is a range of a network of the host's own
+	PoolRouted bool // the owner's routers have routes to the pool
+	BGP        bgp.Settings
 	// GuestReach are networks behind the host, beside the internet, that guests may begin
 	// connections to.
 	GuestReach []netip.Prefix
@@ -59,6 +62,8 @@ type Config struct {
 	ReportNode func(eni string, s *agentpb.NodeStatus)
 	// Measured receives load balancers' metrics and flow records for log groups.
 	Measured func(*agentpb.Measurement)
+	// EdgeChanged is called when Edge has something new to report. It may be nil.
+	EdgeChanged func()
 }
 
 // Servers are the control plane, as the services of a VPC need it.

@@ -26,6 +26,7 @@ type surroundings struct {
 func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.Underlay, input.MTU, input.GuestReach, input.TunnelPort = c.Underlay, max(c.MTU, c.LinkMTU), c.GuestReach, c.TunnelPort
 	input.Uplinks, input.Address, input.PoolLink = s.uplinks, s.address, s.poolLink
+	input.PoolRouted = c.PoolRouted
 	input.Members = append(input.Members, s.storage...)
 	input.Unlocked, input.MixedTunnels = s.unlocked, s.mixed
 }

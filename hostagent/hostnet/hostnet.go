@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/hostagent/api"
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/balancer"
+	"github.com/micacloud/mica/hostagent/bgp"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/dhcp"
 	"github.com/micacloud/mica/hostagent/dns"
@@ -49,6 +50,7 @@ type Network struct {
 	dns      *dns.Server
 	ntp      *ntp.Server
 	api      *api.Server
+	speaker  *bgp.Speaker
 	wake     chan struct{}
 	applying sync.Mutex   // one Apply at a time; a second sees the newest assignments
 	around   surroundings // of who applies, as are the next three
@@ -67,6 +69,7 @@ type Network struct {
 func New(cfg Config) (*Network, error) {
 	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, holders: holders{guests: guests{cfg.Set}}}
 	n.plans = planner{cfg: &n.cfg}
+	n.speaker = newSpeaker(&n.cfg)
 	n.missed = metrics.Missed(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)
 	var err error
@@ -101,6 +104,9 @@ func (n *Network) Run(ctx context.Context) {
 	n.ctx = ctx
 	n.mu.Unlock()
 	n.serveAtOnce()
+	var speaking sync.WaitGroup
+	defer speaking.Wait()
+	speaking.Go(func() { n.speaker.Run(ctx) })
 	for all := true; ; {
 		if err := n.apply(ctx, all); err != nil && ctx.Err() == nil {
 			n.cfg.Log.Error("cannot apply the network plan", "host_id", n.cfg.HostID, "err", err)
@@ -235,6 +241,7 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	failpoint.Hit("network.before")
 	err := errors.Join(n.applyLANs(ctx, p.lans), do())
 	failpoint.Hit("network.after")
+	n.speaker.Hint()
 	if errors.Is(err, kernel.ErrWhole) {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/hostagent/bgp"
 )
 
 // Config holds the settings that an operator can choose. A field's tag names its flag, which is declared in
@@ -100,6 +101,13 @@ type Config struct {
 	EndRevoked bool     `flag:"end-revoked-connections"`
 	TunnelPort int      `flag:"tunnel-port"`
 
+	PoolRouted      bool     `flag:"public-pool-routed"`
+	BGPPeers        []string `flag:"bgp-peer"`
+	BGPAS           string   `flag:"bgp-as"`
+	BGPPasswordFile string   `flag:"bgp-password-file"`
+	BGPPort         int      `flag:"bgp-port"`
+	BGPMultihop     bool     `flag:"bgp-multihop"`
+
 	StorageDir    string        `flag:"storage-dir"`
 	StorageName   string        `flag:"storage-name"`
 	Snapshots     string        `flag:"snapshots"`
@@ -139,6 +147,7 @@ type Config struct {
 	mayRestart bool
 
 	proxies trustedProxies
+	bgp     bgp.Settings
 
 	regions []regionConfig
 	pool    netip.Prefix

@@ -26,7 +26,7 @@ var (
 // Check validates the settings and derives the untagged fields of Config. An error names the
 // file and line, or the variable, that has the wrong value.
 func (c *Config) Check() error {
-	steps := []func() error{c.checkRegions, c.checkProcess, c.checkHost, c.checkAPI, c.checkLists, c.checkPaths}
+	steps := []func() error{c.checkRegions, c.checkProcess, c.checkHost, c.checkEdge, c.checkAPI, c.checkLists, c.checkPaths}
 	if !c.hostOnly {
 		steps = append(steps, c.checkServer, c.checkRemote)
 	}

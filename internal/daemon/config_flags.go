@@ -136,6 +136,7 @@ func poolFlag(f *pflag.FlagSet) {
 		f.String("public-pool", defaultPool, "IPv4 `network` (CIDR) from which public addresses are allocated; "+
 			"choose it before the first start, because an existing installation keeps its pool")
 		f.Bool("public-pool-on-lan", false, "the public pool is part of the hosts' LAN, so hosts answer ARP requests for its addresses")
+		sharedEdgeFlags(f)
 		f.String("ipv6-pool", "", "IPv6 `network` (CIDR) that is routed to the hosts, from which each VPC gets a /56; "+
 			"without it, VPCs get unique local addresses")
 	}
@@ -185,6 +186,7 @@ func hostFlags(f *pflag.FlagSet) {
 	f.String("underlay", "", "IPv4 `address` of this host for VXLAN tunnels and live migration between hosts (default: "+
 		"the address that it uses to reach the servers)")
 	f.Int("tunnel-port", 4789, "UDP `port` on which this host receives VXLAN traffic; it can differ between hosts")
+	bgpFlags(f)
 	f.StringSlice("guest-reach", nil, "IPv4 addresses and CIDR `networks` that guests may connect to, in addition to the internet, "+
 		"such as 192.168.50.0/24")
 	f.StringSlice("guest-resolvers", nil, "upstream DNS `servers` for guests, each as ADDRESS or ADDRESS:PORT (default: "+

@@ -19,6 +19,9 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 	if c.IPv6Pool != "" {
 		out["ipv6-pool"] = c.IPv6Pool
 	}
+	if c.PoolRouted {
+		out["public-pool-routed"] = true
+	}
 	if role == pki.RoleServer {
 		if id, secret, err := c.rootKey(); err != nil {
 			return nil, err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/balancer"
+	"github.com/micacloud/mica/hostagent/bgp"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/hostagent/topology"
@@ -25,7 +26,7 @@ func Down(ctx context.Context, cfg *Config) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, func(string) bool { return false }), k.Cleanup(ctx))
+	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, func(string) bool { return false }), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
 }
 
 func endGuests(ctx context.Context, cfg *Config) error {

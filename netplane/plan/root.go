@@ -31,6 +31,9 @@ func finishRoot(h Host, r *HostNamespace) {
 		forward = append(forward,
 			fmt.Sprintf("! -s %s -i %s -j DROP", h.PublicPool.Masked(), ours),
 			fmt.Sprintf("! -d %s -o %s -j DROP", h.PublicPool.Masked(), ours))
+		if h.PoolRouted { // an address that is not here would go back and forth between this host and the router
+			forward = append(forward, fmt.Sprintf("-d %s ! -i %s ! -o %[2]s -j DROP", h.PublicPool.Masked(), ours))
+		}
 	}
 	forward = append(forward,
 		fmt.Sprintf("-o %s -j ACCEPT", ours),
@@ -67,7 +70,8 @@ func finishRoot(h Host, r *HostNamespace) {
 		{"filter", "FORWARD", r.ChainPrefix + "FORWARD"},
 		{"filter", "INPUT", r.ChainPrefix + "INPUT"},
 	}
-	if h.PublicPool.IsValid() {
+	// A routed pool needs no masquerading, and its addresses on other hosts are reached through the router.
+	if h.PublicPool.IsValid() && !h.PoolRouted {
 		finishPool(h, r)
 	}
 }

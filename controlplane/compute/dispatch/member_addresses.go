@@ -27,7 +27,7 @@ func (a *assigner) members() *agentpb.Item {
 	for h := range store.Hosts.List(a.r) {
 		n++
 		known[h.Underlay] = true
-		for _, ip := range h.Addresses {
+		for _, ip := range slices.Concat(h.Addresses, h.Edge.IPv6.Addresses) {
 			known[ip] = true
 		}
 	}

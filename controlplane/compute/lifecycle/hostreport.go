@@ -21,6 +21,7 @@ type HostReport struct {
 	Firmware                    []string
 	Repository, RepositoryPlace string
 	LANs                        []LANReport
+	Edge                        model.HostEdge
 }
 
 // ReportHost takes a host's word about itself. Saying it again changes nothing. A host that
@@ -35,6 +36,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
+	if tx.Knows(11) {
+		next.Edge = r.Edge
+	}
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
 	if r.Processor.Features != "" && tx.Knows(10) {
 		next.Processor = r.Processor

@@ -13,7 +13,7 @@ type HostEdge struct {
 type BGPSession struct {
 	Peer  string // its address
 	AS    int64
-	State string // of RFC 4271, such as Active or BGPEstablished
+	State string // BGPEstablished or "Down"
 	Error string // why the last attempt or session failed; empty while the session is established
 }
 

@@ -64,6 +64,13 @@ export interface Host {
   readonly Processor?: { readonly Models: string };
   readonly NUMA?: readonly NUMANode[];
   readonly CoresProblem?: string;
+  readonly Edge?: HostEdge;
+}
+
+export interface HostEdge {
+  readonly BGP: readonly { readonly Peer: string; readonly AS: number; readonly State: string; readonly Error: string }[] | null;
+  readonly BGPProblem: string;
+  readonly IPv6: { readonly Mode: string; readonly LANPrefix: string; readonly Problem: string };
 }
 
 export interface NUMANode {

@@ -16,6 +16,7 @@ import { Inventory } from "./devices.tsx";
 import { coreWords, hostWords } from "../words/hosts.ts";
 import { CPUModels } from "./cpu-models.tsx";
 import { DedicatedCores } from "./host-cores.tsx";
+import { BGPSessions } from "./host-edge.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
 import { FoldedLog } from "./log.tsx";
 import { Rebalancing } from "./rebalancing.tsx";
@@ -37,6 +38,7 @@ export function Hosts(): VNode {
       {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><Wrong of={c.operatorFailure} /></div>}
       {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />
+      <BGPSessions hosts={c.hosts} />
       {graphed !== undefined && <HostGraphs host={graphed} all={c.hosts} />}
       {c.hosts.length > 1 && <><CPUModels /><Rebalancing /></>}
       {cluster !== "alone" && <Servers of={cluster} />}

@@ -29,3 +29,13 @@ export const coreWords = {
   pinned: (instance: string, cpus: string) => `${instance} on CPUs ${cpus}`,
   problem: (detail: string) => `--dedicated-cpus: ${detail}.`,
 };
+
+export const edgeWords = {
+  bgp: "BGP sessions",
+  host: "Host",
+  peer: "Router",
+  as: "AS number",
+  state: "State",
+  unknown: "unknown, because the host is down",
+  failed: "failed",
+};

@@ -1,0 +1,102 @@
+// Package bgp announces a host's public addresses to the owner's routers. It runs its own BIRD, which outlives the
+// agent. See DESIGN.md.
+package bgp
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// DefaultPort is where BIRD listens unless the operator chooses another port. BIRD cannot run without listening, and
+// BGP's own port may belong to the owner's routing daemon. Outgoing sessions always go to port 179.
+const DefaultPort = 1790
+
+// Settings are what the operator says about BGP on one host. Without peers, BIRD does not run.
+type Settings struct {
+	AS    uint32
+	Peers []Peer
+	// PasswordFile has the TCP MD5 password (RFC 2385) of all sessions. Empty means none.
+	PasswordFile string
+	Port         uint16 // on which peers can open a session
+	Multihop     bool   // external peers need not be on one of the host's networks
+}
+
+// Peer is a router. It gets the routes of its address's family.
+type Peer struct {
+	Address netip.Addr // a link-local address has a zone
+	AS      uint32
+}
+
+// HasIPv4 reports whether any peer gets IPv4 routes.
+func (s Settings) HasIPv4() bool {
+	return slices.ContainsFunc(s.Peers, func(p Peer) bool { return p.Address.Is4() })
+}
+
+// HasIPv6 reports whether any peer gets IPv6 routes.
+func (s Settings) HasIPv6() bool {
+	return slices.ContainsFunc(s.Peers, func(p Peer) bool { return p.Address.Is6() })
+}
+
+// ParseAS reads an autonomous system number.
+func ParseAS(text string) (uint32, error) {
+	const transition = 23456 // stands for a four-byte number in old routers (RFC 6793)
+	n, err := strconv.ParseUint(text, 10, 32)
+	if err != nil || n == 0 || n == transition || n == 1<<32-1 {
+		return 0, fmt.Errorf("%q is not an AS number; private numbers are 64512 to 65534 and 4200000000 to 4294967294", text)
+	}
+	return uint32(n), nil
+}
+
+// deviceName is what a zone may be. The zone is written into BIRD's configuration.
+var deviceName = regexp.MustCompile(`^[A-Za-z0-9_.-]{1,15}$`)
+
+// ParsePeers reads a list of ADDRESS=AS. A peer without a number is in the host's own AS.
+func ParsePeers(list []string, own uint32) (out []Peer, err error) {
+	for _, text := range list {
+		address, as, external := strings.Cut(text, "=")
+		p := Peer{AS: own}
+		p.Address, err = netip.ParseAddr(address)
+		needsZone := p.Address.Is6() && p.Address.IsLinkLocalUnicast()
+		switch {
+		case err != nil || p.Address.Is4In6() || !p.Address.IsGlobalUnicast() && !p.Address.IsLinkLocalUnicast():
+			return nil, fmt.Errorf("%q must be a router's ADDRESS or ADDRESS=AS, such as 192.168.1.1=64512", text)
+		case needsZone && !deviceName.MatchString(p.Address.Zone()), !needsZone && p.Address.Zone() != "":
+			return nil, fmt.Errorf("%q: a link-local IPv6 address needs its device, as in fe80::1%%eth0, and other addresses have none", text)
+		case slices.ContainsFunc(out, func(o Peer) bool { return o.Address == p.Address }):
+			return nil, fmt.Errorf("%s is listed twice", p.Address)
+		}
+		if external {
+			if p.AS, err = ParseAS(as); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, p)
+	}
+	return out, nil
+}
+
+// passwordForm is what both Linux and a string in BIRD's configuration take: up to 80 printable characters other than
+// the quotation mark and the backslash.
+var passwordForm = regexp.MustCompile(`^[ !#-\[\]-~]{1,80}$`)
+
+// password reads the password file. The result is empty if there is no such setting.
+func (s Settings) password() (string, error) {
+	if s.PasswordFile == "" {
+		return "", nil
+	}
+	content, err := os.ReadFile(s.PasswordFile)
+	if err != nil {
+		return "", fmt.Errorf("bgp-password-file: %w", err)
+	}
+	password := strings.TrimSpace(string(content))
+	if !passwordForm.MatchString(password) {
+		return "", errors.New("bgp-password-file: the password must be 1 to 80 printable ASCII characters, without quotation marks or backslashes")
+	}
+	return password, nil
+}

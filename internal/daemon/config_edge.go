@@ -1,0 +1,64 @@
+package daemon
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+
+	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/hostagent/bgp"
+)
+
+// sharedEdgeFlags are hosts' settings that servers have too, because they pass them to the hosts that join.
+func sharedEdgeFlags(f *pflag.FlagSet) {
+	f.Bool("public-pool-routed", false, "your routers have routes to the public pool, so guests' outbound traffic keeps its public address "+
+		"and is not masqueraded; an IPv4 --bgp-peer implies it")
+}
+
+// bgpFlags are a host's.
+func bgpFlags(f *pflag.FlagSet) {
+	f.StringSlice("bgp-peer", nil, "routers to which this host announces its guests' public and IPv6 addresses, each as `ADDRESS=AS`, "+
+		"or as ADDRESS for a router in the host's own AS; requires --bgp-as and the bird2 package")
+	f.String("bgp-as", "", "autonomous system `number` of this host, such as 64512; use the same number on all hosts")
+	f.String("bgp-password-file", "", "`file` with the TCP MD5 password of all BGP sessions; empty means no password")
+	f.Int("bgp-port", bgp.DefaultPort, "TCP `port` on which this host accepts BGP sessions; it opens its own sessions to port 179, "+
+		"so set 179 only for a router that must open the session")
+	f.Bool("bgp-multihop", false, "allow BGP peers in another AS that are not on one of this host's networks")
+	acceptMap(f, "bgp-peer", "")
+}
+
+// checkEdge checks the settings of the way to the outside.
+func (c *Config) checkEdge() error {
+	if c.PoolRouted && c.PoolOnLAN {
+		return c.named("public-pool-routed", errors.New("cannot be combined with public-pool-on-lan; remove one of them"))
+	}
+	return c.checkBGP()
+}
+
+func (c *Config) checkBGP() (err error) {
+	c.bgp = bgp.Settings{}
+	if len(c.BGPPeers) == 0 {
+		return nil
+	}
+	if c.BGPAS == "" {
+		return c.named("bgp-peer", errors.New("requires bgp-as, the AS number of this host"))
+	}
+	port := cmp.Or(c.BGPPort, bgp.DefaultPort)
+	c.bgp = bgp.Settings{Port: uint16(port), Multihop: c.BGPMultihop}
+	if c.bgp.AS, err = bgp.ParseAS(c.BGPAS); err != nil {
+		return c.named("bgp-as", err)
+	}
+	if c.bgp.Peers, err = bgp.ParsePeers(c.BGPPeers, c.bgp.AS); err != nil {
+		return c.named("bgp-peer", err)
+	}
+	if c.BGPPasswordFile != "" {
+		if c.bgp.PasswordFile, err = filepath.Abs(c.BGPPasswordFile); err != nil {
+			return c.named("bgp-password-file", err)
+		}
+	}
+	return c.require(port > 0 && port <= 65535, "bgp-port", port, "a TCP port")
+}
+
+// poolRouted reports whether guests keep their public addresses on the way out.
+func (c *Config) poolRouted() bool { return c.PoolRouted || c.bgp.HasIPv4() && !c.PoolOnLAN }
