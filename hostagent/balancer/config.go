@@ -175,6 +175,9 @@ func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
 
 func (w *writer) frontend(l *agentpb.Balancer_Listener) {
 	w.line("frontend port%d\n  bind :%[1]d%s", l.Port, w.tls(l))
+	if w.DualStack { // with its own socket for IPv6, IPv4 clients do not get mapped addresses
+		w.line("  bind :::%d v6only%s", l.Port, w.tls(l))
+	}
 	if isHTTP(l.Protocol) {
 		w.requests(l)
 		return
@@ -268,10 +271,13 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 		}
 		s := server{line: to.String() + options, serves: slices.Contains(serves, t), cut: endsConnections(g) && health[t.Id].GetState() == unhealthy}
 		s.cookie = isHTTP(g.Protocol) && g.Attributes["stickiness.enabled"] == "true"
-		w.servers[name+"/"+to.String()] = s
-		fmt.Fprintf(&w.text, "  server %s %s %s\n", to, s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serves])
+		w.servers[name+"/"+serverName(to)] = s
+		fmt.Fprintf(&w.text, "  server %s %s %s\n", serverName(to), s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serves])
 	}
 }
+
+// serverName is HAProxy's name of a target. A name cannot contain brackets.
+func serverName(target netip.AddrPort) string { return fmt.Sprint(target.Addr(), ":", target.Port()) }
 
 func serverOptions(g *agentpb.Balancer_TargetGroup) string {
 	out := fmt.Sprint(" weight ", fullWeight) // slow start rises to it in steps of one

@@ -158,9 +158,13 @@ func (n *node) probe(ctx context.Context, g *agentpb.Balancer_TargetGroup, addre
 
 // dial enters the namespace only to make the socket. To wait there would take a thread for each target that does not answer.
 func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
+	family := syscall.AF_INET
+	if to.Addr().Is6() {
+		family = syscall.AF_INET6
+	}
 	d := net.Dialer{Control: func(_, _ string, c syscall.RawConn) error {
 		return n.InNamespace(func() error {
-			inside, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, 0)
+			inside, err := syscall.Socket(family, syscall.SOCK_STREAM|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, 0)
 			if err != nil {
 				return err
 			}
@@ -169,7 +173,7 @@ func (n *node) dial(ctx context.Context, to netip.AddrPort) (net.Conn, error) {
 			return errors.Join(closed, err)
 		})
 	}}
-	return d.DialContext(ctx, "tcp4", to.String())
+	return d.DialContext(ctx, "tcp", to.String())
 }
 
 // request returns the status of HTTP or gRPC with which a target answers.

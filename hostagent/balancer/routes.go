@@ -106,6 +106,11 @@ func (w *writer) headers(l *agentpb.Balancer_Listener) {
 	client := "%[src]"
 	if w.on("routing.http.xff_client_port.enabled") {
 		client += ":%[src_port]"
+		if w.DualStack { // an IPv6 address gets brackets before its port
+			w.line(`  http-request set-var-fmt(txn.client) %s`, client)
+			w.line(`  http-request set-var-fmt(txn.client) "[%%[src]]:%%[src_port]" if { src -m sub : }`)
+			client = "%[var(txn.client)]"
+		}
 	}
 	switch w.Attributes["routing.http.xff_header_processing.mode"] {
 	case "preserve":
