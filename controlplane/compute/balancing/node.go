@@ -29,7 +29,7 @@ func StateOf(r store.Reader, b *model.LoadBalancer) (state, reason string) {
 		}
 		if n.Host == "" {
 			reason = "No host in the region can run the load balancer. Install haproxy on a host, and restart Mica on that host. " +
-				"Regular expressions, transforms and renamed headers also require an upgraded host."
+				"Regular expressions, transforms, renamed headers and IPv6 also require an upgraded host."
 		} else if n.Failure.Message != "" {
 			reason = n.Failure.Message
 		}
@@ -73,14 +73,18 @@ func AddressOf(r store.Reader, g *model.TargetGroup, t *model.Target) (address, 
 	if g.Type == model.TargetIP {
 		ip, _ := netip.ParseAddr(t.Target) // it was checked
 		for s := range store.Subnets.By(r, "vpc", g.VPC) {
-			if s.CIDR.Contains(ip) {
+			if s.CIDR.Contains(ip) || s.IPv6.CIDR.Contains(ip) {
 				zone = s.Zone
 			}
 		}
 		return t.Target, zone
 	}
-	if p := Primary(r, t.Target); p != nil && p.VPC == g.VPC && lives(r, g, t) {
+	switch p := Primary(r, t.Target); {
+	case p == nil || p.VPC != g.VPC || !lives(r, g, t):
+	case !g.IPv6:
 		return p.PrivateIP.String(), p.Zone
+	case len(p.IPv6) > 0:
+		return p.IPv6[0].IP.String(), p.Zone
 	}
 	return "", ""
 }

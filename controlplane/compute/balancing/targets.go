@@ -187,6 +187,9 @@ func Of(r store.Reader, t *model.Target) Health {
 		}
 		switch s := lifecycle.State(r, i); s {
 		case model.StateRunning:
+			if p := Primary(r, i.ID); g.IPv6 && p != nil && len(p.IPv6) == 0 { // Auto Scaling registers any instance
+				return Health{Unused, "Target.InvalidState", "Target has no IPv6 address"}
+			}
 		case model.StatePending:
 			return Health{Initial, "Elb.RegistrationInProgress", "Target registration is in progress"}
 		default:

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"cmp"
+	"net"
 	"net/netip"
 	"slices"
 	"strconv"
@@ -21,7 +22,7 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 	if b == nil || !works(node) {
 		return nil
 	}
-	out := &agentpb.Balancer{Arn: b.ID, Attributes: b.AllAttributes(), Peers: map[string]string{}}
+	out := &agentpb.Balancer{Arn: b.ID, Attributes: b.AllAttributes(), DualStack: b.DualStack, Peers: map[string]string{}}
 	if lifecycle.MisreadsBalancer(a.r, store.Hosts.Get(a.r, a.host), b.ID) {
 		return out // without listeners, until the node has moved
 	}
@@ -103,7 +104,7 @@ func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone
 	for t := range store.Targets.By(a.r, "group", g.ID) {
 		if address, in := balancing.AddressOf(a.r, g, t); address != "" {
 			out.Targets = append(out.Targets, &agentpb.Balancer_Target{
-				Id: balancing.Registration(t), Address: address + ":" + strconv.Itoa(t.Port), Draining: !t.Drains.IsZero(),
+				Id: balancing.Registration(t), Address: net.JoinHostPort(address, strconv.Itoa(t.Port)), Draining: !t.Drains.IsZero(),
 				Healthy: balancing.Of(a.r, t).State == balancing.Healthy, Far: !everywhere && in != "" && in != zone,
 			})
 		}

@@ -19,10 +19,16 @@ func (a *assigner) balancerNames(node *model.NATGateway, n *model.Interface) []*
 		return nil
 	}
 	name := &agentpb.Name{Ip: n.PrivateIP.String(), PublicName: b.DNSName()}
+	if len(n.IPv6) > 0 {
+		name.Ipv6Resource, name.Ipv6 = name.PublicName, []string{n.IPv6[0].IP.String()}
+	}
 	if name.AffinityPercent = affinityPercent[b.Settings["dns_record.client_routing_policy"]]; name.AffinityPercent > 0 {
 		for s := range store.Subnets.By(a.r, "vpc", b.VPC) {
 			if s.Zone == n.Zone {
 				name.AffinitySubnets = append(name.AffinitySubnets, s.CIDR.String())
+			}
+			if s.Zone == n.Zone && s.DualStack() {
+				name.AffinitySubnets = append(name.AffinitySubnets, s.IPv6.CIDR.String())
 			}
 		}
 	}

@@ -9,8 +9,11 @@ import (
 )
 
 // MisreadsBalancer reports whether a host is too old for a load balancer. Such a host would ignore regular expressions and
-// transforms, and would let clients forge a renamed header.
+// transforms, and would let clients forge a renamed header. A host without IPv6 cannot run a dual-stack load balancer.
 func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
+	if b := store.LoadBalancers.Get(r, balancer); h != nil && b != nil && b.DualStack && !slices.Contains(h.Features, model.FeatureIPv6) {
+		return true
+	}
 	if h == nil || slices.Contains(h.Features, model.FeatureBalancerRewrites) {
 		return false
 	}

@@ -76,6 +76,8 @@ func forward(c *action.Call, b *model.LoadBalancer, x *elb.Action) (out []model.
 			return nil, 0, apierr.New("TargetGroupAssociationLimit", "The following target groups cannot be associated with more than one load balancer: %s", g.ID)
 		case isHTTP(g.Protocol) != (b.Type == model.BalancerApplication):
 			return nil, 0, apierr.New("IncompatibleProtocols", "The target group '%s' with protocol '%s' is not compatible with %s load balancers", g.ID, g.Protocol, b.Type)
+		case g.IPv6 && !b.DualStack:
+			return nil, 0, misconfigured("The IPv6 target group '%s' requires a load balancer with the IP address type 'dualstack'", g.ID)
 		case g.VPC != b.VPC:
 			return nil, 0, apierr.New("InvalidConfigurationRequest", "The target group '%s' is not in the load balancer's VPC '%s'", g.ID, b.VPC)
 		}

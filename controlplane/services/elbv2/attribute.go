@@ -86,14 +86,14 @@ var balancerAttributes = map[string]map[string]attribute{
 		"routing.http.xff_header_processing.mode":                  choice("append", "append", "preserve", "remove"),
 		"routing.http.x_amzn_tls_version_and_cipher_suite.enabled": flag("false"),
 		"waf.fail_open.enabled":                                    setting(flag("false")),
-		"zonal_shift.config.enabled":                               setting(flag("false")), "ipv6.deny_all_igw_traffic": setting(flag("false")),
+		"zonal_shift.config.enabled":                               setting(flag("false")), attrDenyInternet6: setting(flag("false")),
 	},
 	model.BalancerNetwork: {
 		attrProtection: flag("false"), attrCrossZone: flag("false"),
 		"access_logs.s3.enabled": setting(flag("false")), "access_logs.s3.bucket": words(""), "access_logs.s3.prefix": words(""),
 		"dns_record.client_routing_policy": setting(choice("any_availability_zone",
 			"any_availability_zone", "partial_availability_zone_affinity", "availability_zone_affinity")),
-		"zonal_shift.config.enabled": setting(flag("false")), "ipv6.deny_all_igw_traffic": setting(flag("false")),
+		"zonal_shift.config.enabled": setting(flag("false")), attrDenyInternet6: setting(flag("false")),
 		"secondary_ips.auto_assigned.per_subnet": fixed("0"),
 	},
 }

@@ -103,7 +103,7 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 	case len(in.AlpnPolicy) > 0 && l.Protocol != "TLS":
 		return invalid("ALPN policies can be specified for TLS listeners only")
 	}
-	if err := cmp.Or(shapeTLS(c, l, in), shapeMutual(c, l, in.MutualAuthentication)); err != nil {
+	if err := cmp.Or(checkDualStackProtocol(b, l.Protocol), shapeTLS(c, l, in), shapeMutual(c, l, in.MutualAuthentication)); err != nil {
 		return err
 	}
 	for o := range store.Listeners.By(c, "balancer", b.ID) {

@@ -30,7 +30,7 @@ func registerBalancers(r *wire.Registry[*action.Call], n Nodes) {
 	wire.Handle(r, spec("SetSecurityGroups", balancer, true), n.setSecurityGroups)
 	wire.Handle(r, spec("SetSubnets", balancer, true), n.setSubnets)
 	wire.Handle(r, partial(spec("DescribeCapacityReservation", balancer, false), "capacity cannot be reserved"), describeReservation)
-	wire.Handle(r, partial(spec("SetIpAddressType", balancer, true), "IPv4"), setIPAddressType)
+	wire.Handle(r, partial(spec("SetIpAddressType", balancer, true), "ipv4 and dualstack"), n.setIPAddressType)
 }
 
 // findBalancer returns a copy of one of the caller's load balancers.
@@ -70,6 +70,9 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		return nil, err
 	}
 	b.VPC = store.Subnets.Get(c, b.Subnets[0].Subnet).VPC
+	if err := takeAddressType(c, b, in.IpAddressType); err != nil {
+		return nil, err
+	}
 	if b.Groups, err = securityGroups(c, b, in.SecurityGroups); err != nil {
 		return nil, err
 	}
@@ -77,7 +80,8 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		return nil, err
 	}
 	if was, _ := balancerNamed(c, b.Name); was != nil {
-		if was.Type != b.Type || was.Internal != b.Internal || !slices.Equal(was.Subnets, b.Subnets) || !slices.Equal(was.Groups, b.Groups) {
+		if was.Type != b.Type || was.Internal != b.Internal || was.DualStack != b.DualStack ||
+			!slices.Equal(was.Subnets, b.Subnets) || !slices.Equal(was.Groups, b.Groups) {
 			return nil, apierr.New("DuplicateLoadBalancerName", "A load balancer with the same name '%s' exists, but with different settings", b.Name)
 		}
 		return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, was)}}, nil
@@ -163,7 +167,9 @@ func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb
 		}
 		x.Address = a
 	}
-	return nil
+	var err error
+	x.IPv6, err = mappedIPv6(b, s, m)
+	return err
 }
 
 // groupsOrDefault returns the VPC's default security group if a request for an application load balancer names none.
@@ -213,7 +219,7 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
 	state, reason := balancing.StateOf(r, b)
 	return &elb.LoadBalancer{
-		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: new("ipv4"),
+		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(b.DNSName()), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: addressType(b),
 		State: &elb.LoadBalancerState{Code: &state, Reason: ptr.NonZero(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
 		EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(b.Attributes[attrPrivateLink]),
 	}
@@ -232,10 +238,13 @@ func scheme(b *model.LoadBalancer) string {
 func zones(b *model.LoadBalancer) (out []*elb.AvailabilityZone) {
 	for _, s := range b.Subnets {
 		z := &elb.AvailabilityZone{ZoneName: &s.Zone, SubnetId: &s.Subnet, LoadBalancerAddresses: []*elb.LoadBalancerAddress{}}
-		if s.Allocation != "" || s.Address.IsValid() {
+		if s.Allocation != "" || s.Address.IsValid() || s.IPv6.IsValid() {
 			x := &elb.LoadBalancerAddress{AllocationId: ptr.NonZero(s.Allocation)}
 			if s.Address.IsValid() {
 				x.PrivateIPv4Address = new(s.Address.String())
+			}
+			if s.IPv6.IsValid() {
+				x.IPv6Address = new(s.IPv6.String())
 			}
 			z.LoadBalancerAddresses = append(z.LoadBalancerAddresses, x)
 		}
@@ -334,21 +343,20 @@ func (nodes Nodes) setSubnets(c *action.Call, in *elb.SetSubnetsInput) (*elb.Set
 		return nil, apierr.New("InvalidConfigurationRequest", "The subnets must belong to the load balancer's VPC '%s'", b.VPC)
 	}
 	for _, s := range next.Subnets {
-		if slices.ContainsFunc(b.Subnets, func(o model.BalancerSubnet) bool { return o.Subnet == s.Subnet && o != s }) {
+		changed := func(o model.BalancerSubnet) bool {
+			if in.IpAddressType != nil && *in.IpAddressType != *addressType(b) {
+				o.IPv6 = s.IPv6 // it comes or goes with the address type
+			}
+			return o.Subnet == s.Subnet && o != s
+		}
+		if slices.ContainsFunc(b.Subnets, changed) {
 			return nil, apierr.New("InvalidConfigurationRequest", "The load balancer's addresses in subnet '%s' cannot be changed. Remove the subnet first", s.Subnet)
 		}
 	}
-	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: new("ipv4")}, nodes.put(c.Tx, &next)
-}
-
-func setIPAddressType(c *action.Call, in *elb.SetIpAddressTypeInput) (*elb.SetIpAddressTypeOutput, error) {
-	if _, err := findBalancer(c, *in.LoadBalancerArn); err != nil {
+	if err := takeAddressType(c, &next, in.IpAddressType); err != nil {
 		return nil, err
 	}
-	if *in.IpAddressType != "ipv4" {
-		return nil, invalid("IP address type '%s' is not supported. Use 'ipv4'", *in.IpAddressType)
-	}
-	return &elb.SetIpAddressTypeOutput{IpAddressType: in.IpAddressType}, nil
+	return &elb.SetSubnetsOutput{AvailabilityZones: zones(&next), IpAddressType: addressType(&next)}, nodes.put(c.Tx, &next)
 }
 
 // describeReservation finds none. Terraform asks whenever it reads a load balancer.

@@ -42,10 +42,8 @@ func (nodes Nodes) put(tx *store.Tx, b *model.LoadBalancer) error {
 		if at := slices.IndexFunc(missing, func(s model.BalancerSubnet) bool { return s.Subnet == n.Subnet }); at < 0 {
 			err = lifecycle.EndNAT(tx, n.ID)
 		} else {
+			err = putInterface(tx, b, missing[at], *store.Interfaces.Get(tx, n.Interface))
 			missing = slices.Delete(missing, at, at+1)
-			eni := *store.Interfaces.Get(tx, n.Interface)
-			eni.Groups = b.Groups
-			err = store.Interfaces.Put(tx, &eni)
 		}
 		if err != nil {
 			return err
@@ -64,6 +62,9 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		return apierr.New("InvalidSubnet", "%s", e.Message)
 	} else if err != nil {
+		return err
+	}
+	if err := putInterface(tx, b, s, *eni); err != nil {
 		return err
 	}
 	if s.Allocation == "" {

@@ -62,7 +62,8 @@ func TestLoadBalancerRefusals(t *testing.T) {
 	c.Do(`CreateLoadBalancer {"Name":"holder",` + mapped + `"AllocationId":"$ip"}]}`)
 	for _, x := range []struct{ members, want string }{
 		{`"Type":"gateway","Subnets":["$subnet"]`, "ValidationError: type"},
-		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "Unsupported: ipv4"},
+		{`"IpAddressType":"dualstack","Subnets":["$subnet"]`, "InvalidSubnet: IPv6 CIDR block"},
+		{`"IpAddressType":"dualstack-without-public-ipv4","Subnets":["$subnet"]`, "ValidationError: not supported"},
 		{`"Type":"network"`, "ValidationError: At least one subnet"},
 		{`"Subnets":["$subnet"],"SubnetMappings":[{"SubnetId":"$subnet"}]`, "ValidationError: not both"},
 		{`"Subnets":["$foreign"]`, "SubnetNotFound"},

@@ -37,7 +37,7 @@ func registerTheTargets(c *action.Call, in *elb.RegisterTargetsInput) (*elb.Regi
 		if err := checkTarget(c, g, t); err != nil {
 			return nil, err
 		}
-		if err := balancing.Add(c.Tx, g, *t.Id, portOf(g, t), ptr.Val(t.AvailabilityZone)); err != nil {
+		if err := balancing.Add(c.Tx, g, targetID(t), portOf(g, t), ptr.Val(t.AvailabilityZone)); err != nil {
 			return nil, err
 		}
 	}
@@ -52,6 +52,9 @@ func portOf(g *model.TargetGroup, t *elb.TargetDescription) int {
 }
 
 func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription) error {
+	if g.Type == model.TargetIP && g.IPv6 {
+		return checkIPv6Target(c, g, t)
+	}
 	if g.Type == model.TargetIP {
 		a, err := netip.ParseAddr(*t.Id)
 		if err != nil || !a.Is4() {
@@ -78,6 +81,8 @@ func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription)
 	}
 	if p := balancing.Primary(c, i.ID); p == nil || p.VPC != g.VPC {
 		return invalidTarget("The following targets are not in the target group VPC '%s': '%s'", g.VPC, i.ID)
+	} else if g.IPv6 && !p.PrimaryIPv6 {
+		return invalidTarget("The following targets do not have a primary IPv6 address and cannot be registered: '%s'", i.ID)
 	}
 	return nil
 }
@@ -90,8 +95,8 @@ func deregisterTargets(c *action.Call, in *elb.DeregisterTargetsInput) (*elb.Der
 	}
 	for _, t := range in.Targets {
 		if t.Port == nil {
-			err = balancing.Deregister(c.Tx, g.ID, *t.Id)
-		} else if row := store.Targets.Get(c, balancing.TargetID(g.ID, *t.Id, int(*t.Port))); row != nil {
+			err = balancing.Deregister(c.Tx, g.ID, targetID(t))
+		} else if row := store.Targets.Get(c, balancing.TargetID(g.ID, targetID(t), int(*t.Port))); row != nil {
 			err = balancing.Remove(c.Tx, g, row)
 		}
 		if err != nil {
@@ -125,7 +130,7 @@ func describeTargetHealth(c *action.Call, in *elb.DescribeTargetHealthInput) (*e
 	}
 	for _, want := range in.Targets {
 		found := false
-		for t := range store.Targets.By(c, "target", *want.Id) {
+		for t := range store.Targets.By(c, "target", targetID(want)) {
 			if t.Group == g.ID && (want.Port == nil || int(*want.Port) == t.Port) {
 				add(t, balancing.Of(c, t))
 				found = true

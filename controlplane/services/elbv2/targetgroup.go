@@ -60,6 +60,7 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 	}
 	g := &model.TargetGroup{Owned: c.Owner(), Name: *in.Name, Type: model.TargetInstance, Protocol: ptr.Val(in.Protocol), Version: ptr.Val(in.ProtocolVersion), Port: int(ptr.Val(in.Port)), VPC: ptr.Val(in.VpcId), Created: c.Now()}
 	ptr.Assign(&g.Type, in.TargetType)
+	g.IPv6 = ptr.Val(in.IpAddressType) == "ipv6"
 	if err := checkGroup(c, g); err != nil {
 		return nil, err
 	}
@@ -87,7 +88,8 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 }
 
 func sameGroup(a, b *model.TargetGroup) bool {
-	return a.Type == b.Type && a.Protocol == b.Protocol && a.Version == b.Version && a.Port == b.Port && a.VPC == b.VPC && a.Check == b.Check
+	return a.Type == b.Type && a.IPv6 == b.IPv6 &&
+		a.Protocol == b.Protocol && a.Version == b.Version && a.Port == b.Port && a.VPC == b.VPC && a.Check == b.Check
 }
 
 func checkGroup(c *action.Call, g *model.TargetGroup) error {
@@ -114,6 +116,9 @@ func checkGroup(c *action.Call, g *model.TargetGroup) error {
 	}
 	if v := store.VPCs.Get(c, g.VPC); v == nil || !v.OwnedBy(c.Account, c.Region) {
 		return invalid("The VPC ID '%s' is not found", apierr.Clip(g.VPC))
+	}
+	if g.IPv6 {
+		return checkIPv6Group(c, g)
 	}
 	return nil
 }
@@ -234,7 +239,7 @@ func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*e
 func toGroup(r store.Reader, g *model.TargetGroup) *elb.TargetGroup {
 	h := g.Check
 	out := &elb.TargetGroup{
-		TargetGroupArn: &g.ID, TargetGroupName: &g.Name, Protocol: &g.Protocol, Port: new(int64(g.Port)), VpcId: &g.VPC, TargetType: &g.Type, ProtocolVersion: ptr.NonZero(g.Version), IpAddressType: new("ipv4"),
+		TargetGroupArn: &g.ID, TargetGroupName: &g.Name, Protocol: &g.Protocol, Port: new(int64(g.Port)), VpcId: &g.VPC, TargetType: &g.Type, ProtocolVersion: ptr.NonZero(g.Version), IpAddressType: groupAddressType(g),
 		HealthCheckProtocol: &h.Protocol, HealthCheckPort: &h.Port, HealthCheckEnabled: new(!h.Off), HealthCheckPath: ptr.NonZero(h.Path), HealthCheckIntervalSeconds: new(int64(h.Interval)), HealthCheckTimeoutSeconds: new(int64(h.Timeout)),
 		HealthyThresholdCount: new(int64(h.Healthy)), UnhealthyThresholdCount: new(int64(h.Unhealthy)), LoadBalancerArns: []string{},
 	}

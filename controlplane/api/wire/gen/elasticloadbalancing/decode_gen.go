@@ -202,7 +202,7 @@ func (v *CreateLoadBalancerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "Type":
 			v.Type = d.Enum(k, valuesLoadBalancerTypeEnum)
 		case "IpAddressType":
-			d.Default(k, "ipv4")
+			v.IpAddressType = d.Enum(k, valuesIpAddressType)
 		case "CustomerOwnedIpv4Pool":
 			d.Refuse(k)
 		case "EnablePrefixForIpv6SourceNat":
@@ -317,7 +317,7 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 			d.Count(k, len(v.Tags), 1, 2147483647)
 		case "IpAddressType":
-			d.Default(k, "ipv4")
+			v.IpAddressType = d.Enum(k, valuesTargetGroupIpAddressTypeEnum)
 		case "TargetControlPort":
 			d.Refuse(k, "false", "0")
 		default:
@@ -1529,7 +1529,7 @@ func (v *SetSubnetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 				v.SubnetMappings = append(v.SubnetMappings, e)
 			}
 		case "IpAddressType":
-			d.Default(k, "ipv4")
+			v.IpAddressType = d.Enum(k, valuesIpAddressType)
 		case "EnablePrefixForIpv6SourceNat":
 			d.Default(k, "off")
 		default:
@@ -1571,7 +1571,7 @@ func (v *SubnetMapping) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "PrivateIPv4Address":
 			v.PrivateIPv4Address = d.Text(k)
 		case "IPv6Address":
-			d.Refuse(k)
+			v.IPv6Address = d.Text(k)
 		case "SourceNatIpv6Prefix":
 			d.Refuse(k)
 		default:
@@ -1698,6 +1698,8 @@ var valuesLoadBalancerTypeEnum = []string{"application", "network", "gateway"}
 var valuesProtocolEnum = []string{"HTTP", "HTTPS", "TCP", "TLS", "UDP", "TCP_UDP", "GENEVE"}
 
 var valuesRedirectActionStatusCodeEnum = []string{"HTTP_301", "HTTP_302"}
+
+var valuesTargetGroupIpAddressTypeEnum = []string{"ipv4", "ipv6"}
 
 var valuesTargetTypeEnum = []string{"instance", "ip", "lambda", "alb"}
 

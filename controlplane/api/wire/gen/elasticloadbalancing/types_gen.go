@@ -134,6 +134,7 @@ type CreateLoadBalancerInput struct {
 	Scheme         *string
 	Tags           []*Tag
 	Type           *string
+	IpAddressType  *string
 }
 
 // CreateLoadBalancerOutput is the structure of that name in the model.
@@ -174,6 +175,7 @@ type CreateTargetGroupInput struct {
 	Matcher                    *Matcher
 	TargetType                 *string
 	Tags                       []*Tag
+	IpAddressType              *string
 }
 
 // CreateTargetGroupOutput is the structure of that name in the model.
@@ -810,6 +812,7 @@ type SetSubnetsInput struct {
 	LoadBalancerArn *string
 	Subnets         []string
 	SubnetMappings  []*SubnetMapping
+	IpAddressType   *string
 }
 
 // SetSubnetsOutput is the structure of that name in the model.
@@ -838,6 +841,7 @@ type SubnetMapping struct {
 	SubnetId           *string
 	AllocationId       *string
 	PrivateIPv4Address *string
+	IPv6Address        *string
 }
 
 // Tag is the structure of that name in the model.

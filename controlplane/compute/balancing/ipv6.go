@@ -1,0 +1,27 @@
+package balancing
+
+import (
+	"encoding/binary"
+	"net/netip"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// OutsideIPv6 returns the IPv6 address at which clients outside of the VPC find a node, or the zero Addr if it has none.
+// If the node's host translates addresses into a LAN's prefix, an internet-facing node has an address of that prefix.
+func OutsideIPv6(r store.Reader, b *model.LoadBalancer, n *model.NATGateway) netip.Addr {
+	eni, h := store.Interfaces.Get(r, n.Interface), store.Hosts.Get(r, n.Host)
+	if eni == nil || len(eni.IPv6) == 0 || h == nil {
+		return netip.Addr{}
+	}
+	switch edge := h.Edge.IPv6; {
+	case b.Internal || edge.Mode == model.IPv6OutsideRouted:
+		return eni.IPv6[0].IP
+	case edge.Mode == model.IPv6OutsideLAN && edge.LANPrefix.IsValid():
+		a := edge.LANPrefix.Addr().As16()
+		binary.BigEndian.PutUint64(a[8:], eni.IPv6[0].LANID())
+		return netip.AddrFrom16(a)
+	}
+	return netip.Addr{}
+}
