@@ -38,6 +38,8 @@ const (
 	NetworkACL        = "acl"
 	NetworkACLAssoc   = "aclassoc"
 	VPCCIDRAssoc      = "vpc-cidr-assoc"
+	SubnetCIDRAssoc   = "subnet-cidr-assoc"
+	IPv6Pool          = "ipv6pool-ec2"
 	NATGateway        = "nat"
 	ConnectEndpoint   = "eice"
 	SpotRequest       = "sir"

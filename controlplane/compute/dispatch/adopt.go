@@ -25,7 +25,8 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 			Type: m.InstanceType, Arch: m.Arch, KeyName: m.KeyName, PublicKey: m.PublicKey, SubnetID: b.Interfaces[0].SubnetId, VPCID: b.Interfaces[0].VpcId,
 			RootVolume: b.RootVolume, RootDevice: b.RootDevice, UserData: m.UserData, Tags: m.Tags, ShutdownAction: cmp.Or(b.ShutdownAction, "stop"),
 			Metadata: model.MetadataOptions{
-				HTTPTokens: m.HttpTokens, HopLimit: int(m.HopLimit), HTTPEndpoint: m.HttpEndpoint, InstanceTags: m.InstanceTags, HTTPIPv6: "disabled",
+				HTTPTokens: m.HttpTokens, HopLimit: int(m.HopLimit), HTTPEndpoint: m.HttpEndpoint, InstanceTags: m.InstanceTags,
+				HTTPIPv6: cmp.Or(m.HttpProtocolIpv6, "disabled"),
 			},
 			LaunchTime: began, Created: began, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
 			Platform: b.Platform,

@@ -261,6 +261,9 @@ func (a *assigner) metadata(b *model.Boot, i *model.Instance) *agentpb.Metadata 
 		HttpTokens: i.Metadata.HTTPTokens, HopLimit: int32(i.Metadata.HopLimit), HttpEndpoint: i.Metadata.HTTPEndpoint, InstanceTags: i.Metadata.InstanceTags,
 		PendingUnixNano: b.Created.UnixNano(), Notices: a.notices(i),
 	}
+	if i.Metadata.HTTPIPv6 == "enabled" {
+		m.HttpProtocolIpv6 = i.Metadata.HTTPIPv6
+	}
 	if p := i.Profile; p.ID != "" {
 		m.Profile = &agentpb.InstanceProfile{Arn: p.ARN, Id: p.Profile, SinceUnix: p.Since.Unix()}
 	}
@@ -279,15 +282,16 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 	meta := &agentpb.InterfaceMeta{
 		Id: e.ID, Mac: e.MAC, DeviceIndex: int32(e.DeviceIndex), SubnetId: e.Subnet, VpcId: e.VPC,
 		PrivateIp: text(e.PrivateIP), PublicIp: text(e.PublicIP), GroupIds: e.Groups, Owner: e.Account, Local: e.LAN != "",
+		Ipv6Addresses: texts(e.IPv6Addrs()), Ipv6Prefixes: texts(e.IPv6Prefixes),
 	}
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
-		meta.SubnetCidr = s.CIDR.String()
+		meta.SubnetCidr, meta.SubnetIpv6Cidr = s.CIDR.String(), ipv6Block(s)
 	}
 	if v := store.VPCs.Get(a.r, e.VPC); v != nil {
 		for _, c := range v.CIDRs() {
 			meta.VpcCidrs = append(meta.VpcCidrs, c.String())
 		}
-		meta.PublicHostname = publicNames(v, e)[0]
+		meta.PublicHostname, meta.VpcIpv6Cidrs = publicNames(v, e)[0], texts(v.IPv6CIDRs())
 	}
 	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
 	for _, s := range e.Secondary {
@@ -310,17 +314,18 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	for _, c := range v.CIDRs() {
 		out.Cidrs = append(out.Cidrs, c.String())
 	}
-	acls, aclOf := a.acls(id)
-	out.Acls = acls
+	acls, aclOf := a.acls(id, v.DualStack())
+	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
 	gateways := map[string]bool{}
 	for g := range store.InternetGateways.By(a.r, "vpc", id) {
 		gateways[g.ID], out.InternetGateway = true, true
 	}
 	for s := range store.Subnets.By(a.r, "vpc", id) {
-		routes := a.routes(s, gateways)
+		routes := a.routes(s, gateways, false)
 		out.Subnets = append(out.Subnets, &agentpb.Subnet{
 			Id: s.ID, Cidr: s.CIDR.String(), Zone: s.Zone, Vni: int32(s.VNI), Routes: routes, Acl: aclOf(s.ID),
 			PublicRoute: slices.ContainsFunc(routes, func(r *agentpb.Route) bool { return r.Target == internet }),
+			Ipv6Cidr:    ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
 		})
 	}
 	out.Dhcp, out.PublicDomain = a.dhcpOptions(v), model.PublicDomain(v.Region)
@@ -341,11 +346,13 @@ func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 		return out, true // the VPC cannot reach it
 	}
 	out.names, out.groups = a.names(n), n.Groups
+	out.ipv6, out.ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
 	for _, ip := range n.PrivateIPs() {
 		out.addresses = append(out.addresses, ip.String())
 	}
 	if host := a.whereIs(n); host != nil && host.Underlay.IsValid() {
 		r := &agentpb.Remote{Id: n.ID, VpcId: n.VPC, SubnetId: n.Subnet, Mac: n.MAC, PrivateIp: n.PrivateIP.String(), Host: host.Underlay.String(), Port: int32(host.TunnelPort)}
+		r.Ipv6Addresses, r.Ipv6Prefixes = out.ipv6, out.ipv6Prefixes
 		for _, s := range n.Secondary {
 			r.Secondary = append(r.Secondary, s.IP.String())
 		}
@@ -385,10 +392,14 @@ func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in [
 	out, named := &agentpb.Group{Id: id, VpcId: g.VPC}, map[string]bool{}
 	if rules {
 		for rule := range store.SecurityRules.By(a.r, "group", id) {
-			if rule.IPv6Only() {
+			switch {
+			case !rule.IPv6Only():
+				out.Rules = append(out.Rules, toRule(rule))
+			case !rule.CIDR.IsValid() && store.VPCs.Get(a.r, g.VPC).DualStack(): // ICMPv6 with an IPv4 range matches nothing
+				out.Ipv6Rules = append(out.Ipv6Rules, toRule(rule))
+			default:
 				continue
 			}
-			out.Rules = append(out.Rules, toRule(rule))
 			if rule.Source != "" {
 				named["members "+rule.Source] = true
 			}
@@ -402,8 +413,8 @@ func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in [
 
 func toRule(r *model.SecurityRule) *agentpb.Rule {
 	out := &agentpb.Rule{Id: r.ID, Egress: r.Egress, Protocol: protocolNumber(r.Protocol), FromPort: int32(r.FromPort), ToPort: int32(r.ToPort), Group: r.Source, PrefixList: r.PrefixList}
-	if r.CIDR.IsValid() {
-		out.Cidr = r.CIDR.String()
+	if cidr := cmp.Or(r.CIDR, r.IPv6CIDR); cidr.IsValid() {
+		out.Cidr = cidr.String()
 	}
 	return out
 }
@@ -418,6 +429,8 @@ func protocolNumber(name string) int32 {
 		return 6
 	case "udp":
 		return 17
+	case "icmpv6":
+		return icmpv6
 	}
 	n, err := strconv.Atoi(name)
 	if err != nil {

@@ -21,6 +21,7 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	if n.DeviceIndex == 0 && a.byResource(n) {
 		out[0].Resource = n.Instance
 	}
+	a.addAAAA(out[0], n)
 	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
 		for i, public := range publicNames(v, n) {
 			out[i].PublicName = public

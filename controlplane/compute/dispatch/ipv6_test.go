@@ -32,12 +32,12 @@ func TestHostsGetNothingOfIPv6(t *testing.T) {
 	if rules := item.GetGroup().Rules; len(rules) != 1 || rules[0].Id != "sgr-3" || len(needs) != 0 {
 		t.Errorf("the host gets the rules %v and %v", rules, needs)
 	}
-	if routes := a.routes(&model.Subnet{ID: "subnet-1", VPC: "vpc-1"}, nil); len(routes) != 1 || routes[0].Target != "eni-1" {
+	if routes := a.routes(&model.Subnet{ID: "subnet-1", VPC: "vpc-1"}, nil, false); len(routes) != 1 || routes[0].Target != "eni-1" {
 		t.Errorf("the host gets the routes %v", routes)
 	}
 	acl := toACL(&model.NetworkACL{Entries: []model.ACLEntry{
 		{Number: 1, Protocol: "-1", IPv6CIDR: v6}, {Number: 2, Protocol: "58", CIDR: v4}, {Number: 3, Protocol: "50", CIDR: v4},
-	}})
+	}}, false)
 	if len(acl.Entries) != 1 || acl.Entries[0].Protocol != 50 {
 		t.Errorf("the host gets the entries %v", acl.Entries)
 	}

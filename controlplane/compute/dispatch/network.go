@@ -22,6 +22,10 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 		Groups: n.Groups, SourceDestCheck: n.SourceDestCheck, DeviceIndex: int32(n.DeviceIndex),
 		Attachment: n.AttachmentID, Detach: detaches[n.Leaving],
 	}
+	out.Ipv6Addresses, out.Ipv6Prefixes = texts(n.IPv6Addrs()), texts(n.IPv6Prefixes)
+	for _, a := range n.IPv6 {
+		out.Ipv6LanIds = append(out.Ipv6LanIds, a.LANID())
+	}
 	if n.LAN != "" {
 		out.Lan = &agentpb.LAN{Id: n.LAN}
 	}
@@ -80,7 +84,7 @@ func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 		if p.State != model.PeeringActive || other == nil {
 			continue
 		}
-		x := &agentpb.Peering{Id: p.ID, VpcId: other.ID, Names: p.Other(vpc).RemoteDNS}
+		x := &agentpb.Peering{Id: p.ID, VpcId: other.ID, Names: p.Other(vpc).RemoteDNS, Ipv6Cidrs: texts(other.IPv6CIDRs())}
 		for _, c := range other.CIDRs() {
 			x.Cidrs = append(x.Cidrs, c.String())
 		}
@@ -104,24 +108,27 @@ func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
 	return table
 }
 
-// routes are a subnet's besides the local ones, with prefix lists written out: a route to a
+// routes are a subnet's routes of one family besides the local ones, with prefix lists written out: a route to a
 // block goes before one by a list.
-func (a *assigner) routes(s *model.Subnet, gateways map[string]bool) []*agentpb.Route {
+func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) []*agentpb.Route {
 	table := a.tableOf(s)
 	if table == nil {
 		return nil
 	}
 	var out, listed []*agentpb.Route
 	for _, r := range table.Routes {
-		if r.Target == "local" || r.IPv6Only() {
+		if r.Target == "local" || r.PrefixList == "" && r.IPv6Only() != ipv6 {
 			continue
 		}
 		target := a.target(r.Target, gateways)
+		if ipv6 {
+			target = a.ipv6Target(s, r.Target, gateways)
+		}
 		if r.PrefixList == "" {
-			out = append(out, &agentpb.Route{Destination: r.Destination.String(), Target: target})
+			out = append(out, &agentpb.Route{Destination: cmp.Or(r.Destination, r.IPv6Destination).String(), Target: target})
 			continue
 		}
-		if l := store.PrefixLists.Get(a.r, r.PrefixList); l != nil && !l.IPv6 {
+		if l := store.PrefixLists.Get(a.r, r.PrefixList); l != nil && l.IPv6 == ipv6 {
 			for _, e := range l.Entries {
 				listed = append(listed, &agentpb.Route{Destination: e.CIDR.String(), Target: target})
 			}
@@ -150,7 +157,7 @@ func (a *assigner) target(id string, gateways map[string]bool) string {
 }
 
 // acls are the VPC's network ACLs that serve subnets, and aclOf tells which serves which.
-func (a *assigner) acls(vpc string) (out []*agentpb.ACL, aclOf func(subnet string) string) {
+func (a *assigner) acls(vpc string, dualStack bool) (out []*agentpb.ACL, aclOf func(subnet string) string) {
 	var fallback string
 	of := map[string]string{}
 	for l := range store.NetworkACLs.By(a.r, "vpc", vpc) {
@@ -160,33 +167,42 @@ func (a *assigner) acls(vpc string) (out []*agentpb.ACL, aclOf func(subnet strin
 		for s := range l.Subnets {
 			of[s] = l.ID
 		}
-		out = append(out, toACL(l))
+		out = append(out, toACL(l, dualStack))
 	}
 	slices.SortFunc(out, func(x, y *agentpb.ACL) int { return cmp.Compare(x.Id, y.Id) })
 	return out, func(subnet string) string { return cmp.Or(of[subnet], fallback) }
 }
 
-func toACL(l *model.NetworkACL) *agentpb.ACL {
+func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 	out := &agentpb.ACL{Id: l.ID}
 	for _, e := range slices.SortedStableFunc(slices.Values(l.Entries), func(x, y model.ACLEntry) int { return cmp.Compare(x.Number, y.Number) }) {
-		if e.IPv6Only() || !e.CIDR.Addr().Is4() {
-			continue // of IPv6, which nothing here carries
+		p := &agentpb.ACLEntry{
+			Egress: e.Egress, Allow: e.Allow, Cidr: cmp.Or(e.CIDR, e.IPv6CIDR).String(), Protocol: protocolNumber(e.Protocol),
+			FromPort: int32(e.FromPort), ToPort: int32(e.ToPort),
 		}
-		p := &agentpb.ACLEntry{Egress: e.Egress, Allow: e.Allow, Cidr: e.CIDR.String(), Protocol: protocolNumber(e.Protocol), FromPort: int32(e.FromPort), ToPort: int32(e.ToPort)}
-		if p.Protocol == 1 {
+		if p.Protocol == 1 || p.Protocol == icmpv6 {
 			p.FromPort, p.ToPort = int32(e.ICMPType), int32(e.ICMPCode)
 		}
-		out.Entries = append(out.Entries, p)
+		switch {
+		case !e.IPv6Only() && e.CIDR.Addr().Is4():
+			out.Entries = append(out.Entries, p)
+		case dualStack && e.IPv6CIDR.IsValid(): // ICMPv6 with an IPv4 range matches nothing
+			out.Ipv6Entries = append(out.Ipv6Entries, p)
+		}
 	}
 	return out
 }
 
-// list makes a prefix list. It is empty if the list is deleted, has IPv6 entries, or is owned by AWS.
+// list makes a prefix list. It is empty if the list is deleted or is owned by AWS.
 func (a *assigner) list(id string) *agentpb.Item {
 	out := &agentpb.PrefixList{Id: id}
-	if l := store.PrefixLists.Get(a.r, id); l != nil && !l.IPv6 {
+	if l := store.PrefixLists.Get(a.r, id); l != nil {
 		for _, e := range l.Entries {
-			out.Cidrs = append(out.Cidrs, e.CIDR.String())
+			if l.IPv6 {
+				out.Ipv6Cidrs = append(out.Ipv6Cidrs, e.CIDR.String())
+			} else {
+				out.Cidrs = append(out.Cidrs, e.CIDR.String())
+			}
 		}
 	}
 	return &agentpb.Item{Key: "list/" + id, Value: &agentpb.Item_PrefixList{PrefixList: out}}
@@ -202,5 +218,6 @@ func fromInterface(s *model.Stray, n *agentpb.Interface) model.Interface {
 	for _, a := range n.Secondary {
 		out.Secondary = append(out.Secondary, model.PrivateAddress{IP: addr(a.PrivateIp), Public: addr(a.PublicIp)})
 	}
+	out.IPv6, out.IPv6Prefixes = fromIPv6(n)
 	return out
 }

@@ -158,9 +158,11 @@ func (x *shared) join(s *sets) *agentpb.Item {
 		for _, n := range s.vpcs[x.in[0]].nics {
 			if slices.Contains(n.groups, g.Id) {
 				g.Members = append(g.Members, n.addresses...)
+				g.Ipv6Members = append(append(g.Ipv6Members, n.ipv6...), n.ipv6Prefixes...)
 			}
 		}
 		slices.Sort(g.Members)
+		slices.Sort(g.Ipv6Members)
 		return out
 	}
 	v := out.GetVpc()
@@ -174,7 +176,7 @@ func (x *shared) join(s *sets) *agentpb.Item {
 				case i == 0:
 					v.Names = append(v.Names, name)
 				case name.PublicName != "": // of a peered VPC
-					v.Names = append(v.Names, &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName})
+					v.Names = append(v.Names, peeredName(name))
 				}
 			}
 		}

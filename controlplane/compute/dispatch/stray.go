@@ -99,6 +99,9 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 		for _, id := range n.Groups {
 			groups[id] = true
 		}
+		for _, a := range slices.Concat(n.Ipv6Addresses, n.Ipv6Prefixes) {
+			out.Addresses = append(out.Addresses, store.Key(n.SubnetId, a))
+		}
 		for _, a := range append([]*agentpb.PrivateAddress{{PrivateIp: n.PrivateIp, PublicIp: n.PublicIp}}, n.Secondary...) {
 			out.Addresses = append(out.Addresses, store.Key(n.SubnetId, a.PrivateIp))
 			if public, err := netip.ParseAddr(a.PublicIp); err == nil {
@@ -154,6 +157,8 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 			}
 			r := &agentpb.Remote{Id: n.Id, VpcId: n.VpcId, SubnetId: n.SubnetId, Mac: n.Mac, PrivateIp: n.PrivateIp}
 			out.groups, out.addresses = n.Groups, []string{n.PrivateIp}
+			r.Ipv6Addresses, r.Ipv6Prefixes = n.Ipv6Addresses, n.Ipv6Prefixes
+			out.ipv6, out.ipv6Prefixes = n.Ipv6Addresses, n.Ipv6Prefixes
 			for _, second := range n.Secondary {
 				r.Secondary = append(r.Secondary, second.PrivateIp)
 				out.addresses = append(out.addresses, second.PrivateIp)

@@ -73,9 +73,10 @@ type nic struct {
 
 // facts are what is known of an interface beyond its host.
 type facts struct {
-	remote            place // nothing if others do not reach it
-	names             []*agentpb.Name
-	groups, addresses []string
+	remote             place // nothing if others do not reach it
+	names              []*agentpb.Name
+	groups, addresses  []string
+	ipv6, ipv6Prefixes []string
 }
 
 func (v *vpcSet) nic(id string) *nic {
@@ -99,13 +100,17 @@ func (n *nic) make(s *sets) {
 	}
 	v.remotes.set("remote/"+n.id, now.remote)
 	named := !slices.EqualFunc(was.names, now.names, func(a, b *agentpb.Name) bool { return proto.Equal(a, b) })
-	member := !slices.Equal(was.groups, now.groups) || !slices.Equal(was.addresses, now.addresses)
+	member := !slices.Equal(was.groups, now.groups) || !slices.Equal(was.addresses, now.addresses) ||
+		!slices.Equal(was.ipv6, now.ipv6) || !slices.Equal(was.ipv6Prefixes, now.ipv6Prefixes)
 	if !named && !member {
 		return
 	}
 	var item *agentpb.Item
 	if len(now.addresses) > 0 {
-		item = &agentpb.Item{Key: "nic/" + n.id, Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{Id: n.id, VpcId: v.id, Groups: now.groups, Addresses: now.addresses, Names: now.names}}}
+		item = &agentpb.Item{Key: "nic/" + n.id, Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{
+			Id: n.id, VpcId: v.id, Groups: now.groups, Addresses: now.addresses, Names: now.names,
+			Ipv6Addresses: now.ipv6, Ipv6Prefixes: now.ipv6Prefixes,
+		}}}
 	}
 	v.all.set("nic/"+n.id, place{item: item})
 	for x := range v.users {

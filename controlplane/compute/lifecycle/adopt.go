@@ -124,6 +124,7 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 	}
 	n.Groups = known
+	notes = append(notes, adoptIPv6(tx, subnet, n)...)
 	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
 }
 

@@ -1,12 +1,14 @@
 package lifecycle
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"net/netip"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -18,6 +20,17 @@ var (
 	ErrIPv6InUse         = errors.New("it is in use")
 	ErrNoIPv6            = errors.New("no IPv6 address is available")
 )
+
+// RequireIPv6 restricts a request to the hosts that carry IPv6, if the instance has an interface in a dual-stack subnet.
+// The interface need not have an address yet, because a user can assign one at any time.
+func RequireIPv6(r store.Reader, i *model.Instance, request *scheduler.Request) {
+	for _, id := range i.Interfaces {
+		if n := store.Interfaces.Get(r, id); n != nil && store.Subnets.Get(r, n.Subnet).DualStack() {
+			request.Features = append(request.Features, model.FeatureIPv6)
+			return
+		}
+	}
+}
 
 // pickAttempts bounds the search in one free range. Only a range that is nearly full needs more than one attempt.
 const pickAttempts = 256
@@ -120,19 +133,29 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	for reservation := range store.CIDRReservations.By(r, "subnet", s.ID) {
 		reserved = append(reserved, reservation.CIDR)
 	}
-	var free []netip.Prefix
-	for queue := []netip.Prefix{s.IPv6.CIDR}; len(queue) > 0; queue = queue[1:] {
-		p := queue[0]
-		i := slices.IndexFunc(reserved, p.Overlaps)
-		if i < 0 {
-			free = append(free, p)
-		} else if reserved[i].Bits() > p.Bits() { // reservations do not overlap, so none contains p
-			upper := p.Addr().As16()
-			upper[p.Bits()/8] |= 0x80 >> (p.Bits() % 8)
-			queue = append(queue, netip.PrefixFrom(p.Addr(), p.Bits()+1), netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1))
-		}
-	}
+	free := subtract(s.IPv6.CIDR, reserved)
+	slices.SortStableFunc(free, func(x, y netip.Prefix) int { return cmp.Compare(x.Bits(), y.Bits()) })
 	return free
+}
+
+// subtract returns the ranges that cover what is left of an IPv6 range without the holes.
+func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
+	var inside []netip.Prefix
+	for _, hole := range holes {
+		if !hole.Overlaps(p) {
+			continue
+		}
+		if hole.Bits() <= p.Bits() {
+			return nil
+		}
+		inside = append(inside, hole)
+	}
+	if inside == nil {
+		return []netip.Prefix{p}
+	}
+	upper := p.Addr().As16()
+	upper[p.Bits()/8] |= 0x80 >> (p.Bits() % 8)
+	return append(subtract(netip.PrefixFrom(p.Addr(), p.Bits()+1), inside), subtract(netip.PrefixFrom(netip.AddrFrom16(upper), p.Bits()+1), inside)...)
 }
 
 // RandomIPv6 returns a random address in an IPv6 range.
@@ -144,4 +167,27 @@ func RandomIPv6(p netip.Prefix) netip.Addr {
 		out[i] = b&^host | out[i]&host
 	}
 	return netip.AddrFrom16(out)
+}
+
+// adoptIPv6 keeps the IPv6 addresses and prefixes of a stray guest's interface that are still free in its subnet.
+func adoptIPv6(r store.Reader, s *model.Subnet, n *model.Interface) (notes []string) {
+	old := store.Interfaces.Get(r, n.ID)
+	if old == nil {
+		old = new(model.Interface)
+	}
+	lost := func(what fmt.Stringer, why error) bool {
+		if why != nil {
+			notes = append(notes, fmt.Sprintf("%s: it loses %s, because %v", n.ID, what, why))
+		}
+		return why != nil
+	}
+	none := new(model.Interface)
+	n.IPv6 = slices.DeleteFunc(n.IPv6, func(a model.IPv6Address) bool {
+		return !slices.Contains(old.IPv6Addrs(), a.IP) && lost(a.IP, checkIPv6Address(r, s, none, a))
+	})
+	n.IPv6Prefixes = slices.DeleteFunc(n.IPv6Prefixes, func(p netip.Prefix) bool {
+		return !slices.Contains(old.IPv6Prefixes, p) && lost(p, checkIPv6Prefix(r, s, none, p))
+	})
+	n.PrimaryIPv6 = old.PrimaryIPv6 && len(n.IPv6) > 0 && n.IPv6[0].IP == old.IPv6[0].IP
+	return notes
 }

@@ -107,6 +107,7 @@ func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Reque
 	r := scheduler.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
 	r.Processor = ProcessorToWake(tx, i)
 	RequireLANs(tx, i, &r)
+	RequireIPv6(tx, i, &r)
 	r.Devices = i.Devices
 	r.Cores = CoresOf(i)
 	switch i.Placement.Tenancy {

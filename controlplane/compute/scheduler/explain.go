@@ -31,6 +31,7 @@ const (
 	noProcessor = "with a different processor than the hibernated guest"
 	noFirmware  = "without the required UEFI firmware"
 	noLAN       = "without the required LAN"
+	noIPv6      = "without support for IPv6"
 	noFeature   = "without support for hibernation, instance stores, CPU options or nested virtualization"
 	noCDDrives  = "without support for CD drives and compatible hardware"
 	noDisks     = "unable to attach that many disks"
@@ -44,7 +45,7 @@ const (
 	noDisk      = "with insufficient disk space"
 )
 
-var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
+var reasonOrder = []string{noUp, noClosed, noAvoid, noReady, noTrust, noZone, noHost, noArch, noAccel, noProcessor, noFirmware, noDevices, noLAN, noDedicated, noCDDrives, noIPv6, noFeature, noDisks, noAllocated, noOwner, noEmpty, noGroup, noCPUs, noMemory, noVCPUs, noCores, noHugePages, noNodeDevices, noDisk}
 
 // reject counts a host that is passed over.
 func (e *Explanation) reject(why string) {

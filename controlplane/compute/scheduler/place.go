@@ -273,6 +273,8 @@ func (p *placer) misplaced(h *Host) string {
 		return noDedicated
 	case slices.Contains(p.r.Features, model.FeaturePeripherals) && !slices.Contains(h.Features, model.FeaturePeripherals):
 		return noCDDrives
+	case slices.Contains(p.r.Features, model.FeatureIPv6) && !slices.Contains(h.Features, model.FeatureIPv6):
+		return noIPv6
 	case lacks(h.Features, p.r.Features):
 		return noFeature
 	case p.r.Disks > 0 && h.Disks <= p.r.Disks:

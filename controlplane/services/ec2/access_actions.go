@@ -92,6 +92,8 @@ var access = map[string]string{
 	"CreateDefaultSubnet":               "",
 	"CreateSubnet":                      "+subnet vpc",
 	"DeleteSubnet":                      "subnet",
+	"AssociateSubnetCidrBlock":          "subnet",
+	"DisassociateSubnetCidrBlock":       "subnet",
 	"ModifySubnetAttribute":             "subnet",
 	"CreateRouteTable":                  "+route-table vpc",
 	"DeleteRouteTable":                  "route-table",
@@ -170,6 +172,8 @@ var access = map[string]string{
 	"ModifyNetworkInterfaceAttribute": "network-interface security-group instance subnet",
 	"ResetNetworkInterfaceAttribute":  "network-interface",
 	"AssignPrivateIpAddresses":        "network-interface",
+	"AssignIpv6Addresses":             "network-interface",
+	"UnassignIpv6Addresses":           "network-interface",
 	"UnassignPrivateIpAddresses":      "network-interface",
 
 	// Network ACLs and other network features.

@@ -133,7 +133,7 @@ func selectors(resourceType string, in *gen.RunInstancesRequest) []any {
 	case "security-group":
 		return []any{in.SecurityGroupIds, in.SecurityGroups, groups}
 	case "network-interface":
-		return []any{in.SubnetId, in.PrivateIpAddress, in.NetworkInterfaces}
+		return []any{in.SubnetId, in.PrivateIpAddress, in.NetworkInterfaces, in.Ipv6Addresses, in.Ipv6AddressCount}
 	case "placement-group":
 		return []any{p.GroupName, p.GroupId}
 	case "dedicated-host":

@@ -201,9 +201,14 @@ func behind(c *action.Call, id string) (out []string) {
 		}
 	case strings.HasPrefix(id, ids.VPCCIDRAssoc+"-"):
 		for v := range resource.OwnedRows(store.VPCs)(c) {
-			if slices.ContainsFunc(v.Secondary, func(b model.CIDRBlock) bool { return b.ID == id }) {
+			if slices.ContainsFunc(v.Secondary, func(b model.CIDRBlock) bool { return b.ID == id }) ||
+				slices.ContainsFunc(v.IPv6Blocks, func(b model.IPv6Block) bool { return b.ID == id }) {
 				out = append(out, v.ID)
 			}
+		}
+	case strings.HasPrefix(id, ids.SubnetCIDRAssoc+"-"):
+		if s := vpc.FindSubnetBlock(c, id); s != nil {
+			out = append(out, s.ID)
 		}
 	}
 	return out

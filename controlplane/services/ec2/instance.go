@@ -186,6 +186,7 @@ func (a *API) toInstance(i *instanceRow) *gen.Instance {
 		shown := vpc.ToInstanceInterface(i.r, eni)
 		if len(out.NetworkInterfaces) == 0 {
 			out.PrivateIpAddress, out.PrivateDnsName = shown.PrivateIpAddress, new(instanceName(i))
+			out.Ipv6Address = vpc.FirstIPv6(eni)
 			out.SourceDestCheck, out.SecurityGroups = shown.SourceDestCheck, shown.Groups
 			if shown.Association != nil {
 				out.PublicIpAddress, out.PublicDnsName = shown.Association.PublicIp, shown.Association.PublicDnsName

@@ -337,6 +337,9 @@ func (a *API) modifyMetadataOptions(c *action.Call, in *gen.ModifyInstanceMetada
 	}
 	next := *i.Instance
 	next.Metadata = withMetadata(next.Metadata, in.HttpTokens, in.HttpEndpoint, in.InstanceMetadataTags, in.HttpProtocolIpv6, in.HttpPutResponseHopLimit)
+	if err := checkMetadataStorable(c, next.Metadata); err != nil {
+		return nil, err
+	}
 	err = store.Instances.Put(c.Tx, &next)
 	return &gen.ModifyInstanceMetadataOptionsResult{InstanceId: &i.ID, InstanceMetadataOptions: metadataOptions(&next, "pending")}, err
 }

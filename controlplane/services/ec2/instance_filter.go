@@ -2,12 +2,14 @@ package ec2
 
 import (
 	"maps"
+	"net/netip"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
@@ -71,7 +73,7 @@ func instanceFields() map[string]instanceField {
 		"usage-operation-update-time":                                   func(i *instanceRow) []string { return resource.TimeValue(i.Created) },
 		"private-dns-name-options.hostname-type":                        func(i *instanceRow) []string { kind, _ := privateNames(i); return resource.StringValue(kind) },
 		"private-dns-name-options.enable-resource-name-dns-a-record":    func(i *instanceRow) []string { _, record := privateNames(i); return resource.BoolValue(record) },
-		"private-dns-name-options.enable-resource-name-dns-aaaa-record": resource.ConstantValue[*instanceRow]("false"),
+		"private-dns-name-options.enable-resource-name-dns-aaaa-record": func(i *instanceRow) []string { return resource.BoolValue(i.AAAARecord) },
 
 		"block-device-mapping.attach-time":           ofVolumes(func(v *model.Volume) []string { return resource.TimeValue(v.Attached) }),
 		"block-device-mapping.delete-on-termination": ofVolumes(func(v *model.Volume) []string { return resource.BoolValue(v.DeleteOnTermination) }),
@@ -89,6 +91,7 @@ func instanceFields() map[string]instanceField {
 		"instance.group-id":   ofPrimary(func(e *model.Interface) []string { return e.Groups }),
 		"instance.group-name": groupNames,
 		"ip-address":          ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PublicIP) }),
+		"ipv6-address":        ofPrimary(func(e *model.Interface) []string { return kit.Map(e.IPv6Addrs(), netip.Addr.String) }),
 		"outpost-arn":         func(i *instanceRow) []string { return resource.StringValue(i.outpost()) },
 		"private-dns-name":    func(i *instanceRow) []string { return resource.StringValue(instanceName(i)) },
 		"private-ip-address":  ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PrivateIP) }),
@@ -96,7 +99,7 @@ func instanceFields() map[string]instanceField {
 	}
 	for _, name := range []string{
 		"capacity-reservation-specification.capacity-reservation-target.capacity-reservation-resource-group-arn",
-		"ipv6-address", "kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal",
+		"kernel-id", "network-performance-options.bandwidth-weighting", "operator.principal",
 		"product-code", "product-code.type", "ramdisk-id", "requester-id",
 		"tpm-support",
 	} {

@@ -17,9 +17,6 @@ import (
 func (a *API) registerInstanceNames(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ModifyPrivateDnsNameOptions", Mutates: true, Resource: "instance"}, a.modifyPrivateNames)
 	wire.Check(r, "ModifyPrivateDnsNameOptions", func(in *gen.ModifyPrivateDnsNameOptionsRequest) error {
-		if ptr.Val(in.EnableResourceNameDnsAAAARecord) {
-			return vpc.IPv6Unsupported("EnableResourceNameDnsAAAARecord")
-		}
 		return resource.CheckOneOf("privateDnsHostnameType", in.PrivateDnsHostnameType, model.NameByAddress, model.NameByResource)
 	})
 }
@@ -29,9 +26,6 @@ func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 	if p == nil {
 		return nil
 	}
-	if ptr.Val(p.EnableResourceNameDnsAAAARecord) {
-		return vpc.IPv6Unsupported("EnableResourceNameDnsAAAARecord")
-	}
 	return resource.CheckOneOf("hostnameType", p.HostnameType, model.NameByAddress, model.NameByResource)
 }
 
@@ -39,10 +33,11 @@ func checkNames(p *gen.PrivateDnsNameOptionsRequest) error {
 func named(i *model.Instance, eni *model.Interface, s *model.Subnet, asked *gen.PrivateDnsNameOptionsRequest) {
 	i.Hostname = model.NameByAddress
 	if s != nil {
-		i.Hostname, i.ARecord = vpc.HostnameType(s), s.ARecord
+		i.Hostname, i.ARecord, i.AAAARecord = vpc.HostnameType(s), s.ARecord, s.AAAARecord
 	}
 	if asked != nil {
 		i.Hostname, i.ARecord = ptr.Or(asked.HostnameType, i.Hostname), ptr.Or(asked.EnableResourceNameDnsARecord, i.ARecord)
+		i.AAAARecord = ptr.Or(asked.EnableResourceNameDnsAAAARecord, i.AAAARecord)
 	}
 	i.HostPrivateDNS = privateLabel(i, eni)
 }
@@ -75,7 +70,7 @@ func privateNames(i *instanceRow) (kind string, record bool) {
 
 func toPrivateNames(i *instanceRow) *gen.PrivateDnsNameOptionsResponse {
 	kind, record := privateNames(i)
-	return &gen.PrivateDnsNameOptionsResponse{HostnameType: &kind, EnableResourceNameDnsARecord: &record, EnableResourceNameDnsAAAARecord: no}
+	return &gen.PrivateDnsNameOptionsResponse{HostnameType: &kind, EnableResourceNameDnsARecord: &record, EnableResourceNameDnsAAAARecord: &i.AAAARecord}
 }
 
 // modifyPrivateNames changes what an instance is called. Its guest takes its host name when it
@@ -92,10 +87,13 @@ func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOpt
 	next.Hostname, next.ARecord = privateNames(i)
 	next.Hostname = ptr.Or(in.PrivateDnsHostnameType, next.Hostname)
 	next.ARecord = ptr.Or(in.EnableResourceNameDnsARecord, next.ARecord)
+	next.AAAARecord = ptr.Or(in.EnableResourceNameDnsAAAARecord, next.AAAARecord)
 	primary, was := i.primary(), i.Hostname
 	switch {
 	case primary == nil:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is %s: its hostname options cannot be changed.", i.ID, i.state.Name)
+	case ptr.Val(in.EnableResourceNameDnsAAAARecord) && !store.Subnets.Get(c, primary.Subnet).DualStack():
+		return nil, vpc.NoIPv6Block("EnableResourceNameDnsAAAARecord", primary.Subnet)
 	case cmp.Or(was, model.NameByAddress) != next.Hostname && i.state != model.StateStopped:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
 	}

@@ -159,6 +159,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 	if request.Cores = lifecycle.CoresOf(i); request.Cores.Count > 0 {
 		request.Slots = nil
 	}
+	lifecycle.RequireIPv6(c, i, &request)
 	if err := requireLANsToStart(c, i, &request); err != nil {
 		return scheduler.Assignment{}, err
 	}

@@ -70,8 +70,8 @@ var typeFilters = wire.FilterTable[*InstanceType]{Fields: map[string]typeField{
 	"network-info.encryption-in-transit-supported":            alwaysType("false"),
 	"network-info.flexible-ena-queues-support":                alwaysType("unsupported"),
 	"network-info.ipv4-addresses-per-interface":               number(func(t *InstanceType) int { return t.Addresses }),
-	"network-info.ipv6-addresses-per-interface":               alwaysType("0"),
-	"network-info.ipv6-supported":                             alwaysType("false"),
+	"network-info.ipv6-addresses-per-interface":               number(func(t *InstanceType) int { return t.Addresses }),
+	"network-info.ipv6-supported":                             alwaysType("true"),
 	"network-info.maximum-network-cards":                      alwaysType("1"),
 	"network-info.maximum-network-interfaces":                 number(func(t *InstanceType) int { return t.Interfaces }),
 	"network-info.network-performance":                        func(t *InstanceType) []string { return resource.StringValue(t.Network) },
@@ -260,7 +260,7 @@ func toNetwork(t *InstanceType) *gen.NetworkInfo {
 			NetworkCardIndex: new(int64(0)), NetworkPerformance: &t.Network, MaximumNetworkInterfaces: new(int64(t.Interfaces)),
 			BaselineBandwidthInGbps: &t.NetworkGbps, PeakBandwidthInGbps: new(math.Max(t.NetworkPeak, t.NetworkGbps)),
 		}},
-		Ipv4AddressesPerInterface: new(int64(t.Addresses)), Ipv6AddressesPerInterface: new(int64(0)), Ipv6Supported: new(false),
+		Ipv4AddressesPerInterface: new(int64(t.Addresses)), Ipv6AddressesPerInterface: new(int64(t.Addresses)), Ipv6Supported: new(true),
 		EnaSupport: new(enaSupport(t)), EfaSupported: new(false), EncryptionInTransitSupported: new(false), EnaSrdSupported: new(false),
 	}
 }

@@ -32,7 +32,7 @@ type InstanceType struct {
 	Previous     bool    `json:"previous_generation"`
 	Xen          bool    `json:"xen"`        // EC2 runs it on Xen, so it has no UEFI
 	Interfaces   int     `json:"interfaces"` // network interfaces at most
-	Addresses    int     `json:"addresses"`  // private IPv4 addresses an interface at most
+	Addresses    int     `json:"addresses"`  // per interface at most, of IPv4 and of IPv6
 	Network      string  `json:"network"`    // "Up to 5 Gigabit"
 	NetworkGbps  float64 `json:"network_gbps"`
 	NetworkPeak  float64 `json:"network_peak_gbps"`

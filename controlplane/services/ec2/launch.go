@@ -22,7 +22,7 @@ import (
 )
 
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance", Partial: "no IPv6"}, a.runInstances)
+	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance"}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
 	wire.TokenScope(r, "RunInstances", a.zoneOfLaunch)
@@ -78,6 +78,7 @@ type nic struct {
 	names    []string      // groups by name, with subnet nil
 	index    int
 	wanted   vpc.AddressRequest
+	ipv6     vpc.IPv6Request
 	public   *bool // nil: as the subnet says
 	delete   bool
 	text     string
@@ -245,6 +246,9 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if m := in.MetadataOptions; m != nil {
 		l.metadata = withMetadata(l.metadata, m.HttpTokens, m.HttpEndpoint, m.InstanceMetadataTags, m.HttpProtocolIpv6, m.HttpPutResponseHopLimit)
 	}
+	if err := checkMetadataStorable(c, l.metadata); err != nil {
+		return nil, err
+	}
 	if err := a.resolveNetwork(c, l); err != nil {
 		return nil, err
 	}
@@ -321,6 +325,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
 	l.requireLANs(&request)
+	if l.dualStack(c, zones) {
+		request.Features = append(request.Features, model.FeatureIPv6)
+	}
 	if l.needsPeripherals() {
 		request.Features = append(request.Features, model.FeaturePeripherals)
 	}
@@ -357,6 +364,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 func noCapacity(instanceType string, zones []string, why scheduler.Explanation) error {
 	if why.NoFirmware() {
 		return noFirmware(zones)
+	}
+	if why.NoIPv6() {
+		return noIPv6Hosts(zones)
 	}
 	if why.NoCDDrives() {
 		return noCDDrives(zones)

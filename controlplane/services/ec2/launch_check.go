@@ -101,9 +101,6 @@ func checkMetadata(tokens, endpoint, tags, ipv6 *string, hops *int64) error {
 	if hops != nil && (*hops < 1 || *hops > 64) {
 		return apierr.New("InvalidParameterValue", "Value (%d) for parameter httpPutResponseHopLimit is invalid. Expecting 1 to 64.", *hops)
 	}
-	if ptr.Val(ipv6) == "enabled" {
-		return apierr.New("UnsupportedOperation", "The IPv6 endpoint of the instance metadata service is not supported.")
-	}
 	return nil
 }
 
@@ -131,7 +128,8 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 		return apierr.New("InvalidParameterCombination", "A private IP address cannot be specified when launching multiple instances")
 	}
 	if len(in.NetworkInterfaces) == 0 {
-		return nil
+		primary := &gen.InstanceNetworkInterfaceSpecification{Ipv6Addresses: in.Ipv6Addresses, Ipv6AddressCount: in.Ipv6AddressCount}
+		return checkLaunchIPv6(primary, ptr.Val(in.MaxCount))
 	}
 	both := func(what string) error {
 		return apierr.New("InvalidParameterCombination", "Network interfaces and an instance-level %s may not be specified on the same request", what)
@@ -143,6 +141,8 @@ func checkNetwork(in *gen.RunInstancesRequest) error {
 		return both("security groups")
 	case in.PrivateIpAddress != nil:
 		return both("private address")
+	case len(in.Ipv6Addresses) > 0 || ptr.Val(in.Ipv6AddressCount) != 0:
+		return both("IPv6 address or address count")
 	}
 	seen := map[int64]bool{}
 	for _, n := range in.NetworkInterfaces {
@@ -179,6 +179,9 @@ func checkInterfaceSpec(n *gen.InstanceNetworkInterfaceSpecification, count int,
 	if err := vpc.CheckInterfaceDescription(n.Description); err != nil {
 		return err
 	}
+	if err := checkLaunchIPv6(n, most); err != nil {
+		return err
+	}
 	_, err := vpc.ParseAddressRequest(n.PrivateIpAddress, n.PrivateIpAddresses, n.SecondaryPrivateIpAddressCount)
 	return err
 }
@@ -194,8 +197,6 @@ func refuse(in *gen.RunInstancesRequest) error {
 		return apierr.New("InvalidAKIID.NotFound", "The kernel id '[%s]' does not exist", apierr.Clip(*in.KernelId))
 	case in.RamdiskId != nil && *in.RamdiskId != "":
 		return apierr.New("InvalidARIID.NotFound", "The ramdisk id '[%s]' does not exist", apierr.Clip(*in.RamdiskId))
-	case ptr.Val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || ptr.Val(in.EnablePrimaryIpv6):
-		return vpc.NoIPv6Subnet()
 	case len(in.ElasticGpuSpecification) > 0 || len(in.ElasticInferenceAccelerators) > 0:
 		return unsupported("elastic accelerators")
 	case ptr.Val(in.AdditionalInfo) != "":
@@ -219,8 +220,6 @@ func refuseOptions(in *gen.RunInstancesRequest, unsupported func(string) error) 
 	}
 	for _, n := range in.NetworkInterfaces {
 		switch {
-		case ptr.Val(n.Ipv6AddressCount) > 0 || len(n.Ipv6Addresses) > 0 || ptr.Val(n.Ipv6PrefixCount) > 0 || len(n.Ipv6Prefixes) > 0 || ptr.Val(n.PrimaryIpv6):
-			return vpc.NoIPv6Subnet()
 		case ptr.Val(n.Ipv4PrefixCount) > 0 || len(n.Ipv4Prefixes) > 0:
 			return unsupported("address prefixes on network interfaces")
 		case ptr.Val(n.AssociateCarrierIpAddress):

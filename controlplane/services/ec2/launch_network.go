@@ -22,6 +22,7 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		specs = []*gen.InstanceNetworkInterfaceSpecification{{
 			DeviceIndex: new(int64(0)), SubnetId: l.in.SubnetId, Groups: l.in.SecurityGroupIds,
 			PrivateIpAddress: l.in.PrivateIpAddress, DeleteOnTermination: new(true),
+			Ipv6Addresses: l.in.Ipv6Addresses, Ipv6AddressCount: l.in.Ipv6AddressCount,
 		}}
 	}
 	if len(specs) > l.instanceType.Interfaces {
@@ -41,13 +42,19 @@ func (a *API) resolveNetwork(c *action.Call, l *launch) error {
 		if n.addresses() > l.instanceType.Addresses {
 			return vpc.AddressLimitExceeded()
 		}
+		if err := n.resolveIPv6(l, s); err != nil {
+			return err
+		}
 		if err := n.checkLAN(c); err != nil {
 			return err
 		}
 		l.nics = append(l.nics, n)
 	}
 	slices.SortFunc(l.nics, func(x, y nic) int { return x.index - y.index })
-	return a.chooseZones(c, l)
+	if err := a.chooseZones(c, l); err != nil {
+		return err
+	}
+	return l.keepIPv6Zones(c)
 }
 
 // addresses is how many private addresses the interface has, or is to have.
@@ -144,11 +151,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
 	for _, n := range l.nics {
-		s := n.subnet
-		if s == nil {
-			s, _ = vpc.DefaultSubnet(c, zone)
-		}
-		if s != nil && n.existing == nil && n.wanted.AutoAssigned() > 0 {
+		if s := n.subnetIn(c, zone); s != nil && n.existing == nil && n.wanted.AutoAssigned() > 0 {
 			per[s.ID] += n.wanted.AutoAssigned()
 			subnets[s.ID] = s
 		}
@@ -204,6 +207,7 @@ func (n *nic) attach(c *action.Call, i *model.Instance, tags model.Tags) (*model
 	}
 	return vpc.CreateInterface(c.Tx, i.Owned, vpc.InterfaceSpec{
 		Subnet: n.subnet, PrivateIP: n.wanted.Primary, Secondary: n.wanted.Secondary, SecondaryCount: n.wanted.SecondaryCount, Groups: n.groups, Description: n.text,
+		IPv6:            n.ipv6.InSubnet(n.subnet),
 		AutoPublicIP:    n.index == 0 && n.lan() == "" && ptr.Or(n.public, n.subnet.MapPublicIP),
 		SourceDestCheck: true, Instance: i.ID, DeviceIndex: n.index, DeleteOnTermination: n.delete, Tags: tags, Tracking: n.tracking,
 	})

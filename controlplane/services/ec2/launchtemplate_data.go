@@ -229,6 +229,9 @@ func (a *API) getLaunchTemplateData(c *action.Call, in *gen.GetLaunchTemplateDat
 		if *n.Attachment.DeviceIndex == 0 && len(shown.NetworkInterfaces) == 1 {
 			spec.AssociatePublicIpAddress = new(n.Association != nil)
 		}
+		if len(n.Ipv6Addresses)+len(n.Ipv6Prefixes) > 0 { // counts, because the instance keeps its addresses
+			spec.Ipv6AddressCount, spec.Ipv6PrefixCount = new(int64(len(n.Ipv6Addresses))), ptr.NonZero(int64(len(n.Ipv6Prefixes)))
+		}
 		for _, g := range n.Groups {
 			spec.Groups = append(spec.Groups, *g.GroupId)
 		}

@@ -119,11 +119,17 @@ const (
 )
 
 func localRoute(block netip.Prefix) model.Route {
+	if block.Addr().Is6() {
+		return model.Route{IPv6Destination: block, Target: localTarget, Origin: localOrigin}
+	}
 	return model.Route{Destination: block, Target: localTarget, Origin: localOrigin}
 }
 
 // localRoutes are the routes that every route table of a VPC has.
-func localRoutes(v *model.VPC) []model.Route { return kit.Map(v.CIDRs(), localRoute) }
+func localRoutes(v *model.VPC) []model.Route { return kit.Map(allBlocks(v), localRoute) }
+
+// allBlocks returns a VPC's blocks of both families.
+func allBlocks(v *model.VPC) []netip.Prefix { return append(v.CIDRs(), v.IPv6CIDRs()...) }
 
 func (n *accountNetwork) makeMainTable() error {
 	return store.RouteTables.Put(n.tx, &model.RouteTable{
@@ -174,17 +180,19 @@ func (n *accountNetwork) makeGroup() error {
 
 // allowAllRule is a rule for all protocols.
 func allowAllRule(tx *store.Tx, g *model.SecurityGroup, egress bool, cidr netip.Prefix, source string) *model.SecurityRule {
-	return &model.SecurityRule{
+	rule := &model.SecurityRule{
 		ID: ids.New(ids.SecurityRule), Owned: g.Owned, Group: g.ID, Egress: egress,
-		Protocol: "-1", FromPort: -1, ToPort: -1, CIDR: cidr, Source: source,
+		Protocol: "-1", FromPort: -1, ToPort: -1, Source: source,
 		Created: tx.Now(), Tags: model.Tags{},
 	}
+	setRange(rule, cidr)
+	return rule
 }
 
 func (n *accountNetwork) makeACL() error {
 	acl := &model.NetworkACL{ID: ids.New(ids.NetworkACL), Owned: n.owner, VPC: n.vpc.ID, Default: true, Subnets: map[string]string{}, Tags: model.Tags{}}
 	for _, egress := range []bool{true, false} {
-		acl.Entries = append(acl.Entries, model.ACLEntry{Number: 100, Egress: egress, Protocol: "-1", Allow: true, CIDR: anywhere})
+		acl.Entries = append(acl.Entries, model.ACLEntry{Number: defaultACLEntry, Egress: egress, Protocol: "-1", Allow: true, CIDR: anywhere})
 	}
 	return store.NetworkACLs.Put(n.tx, acl)
 }

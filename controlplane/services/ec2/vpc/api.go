@@ -42,6 +42,8 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerVPC(r)
 	a.registerVPCChanges(r)
 	a.registerSubnetChanges(r)
+	registerSubnetIPv6(r)
+	a.registerIPv6Pools(r)
 	a.registerRouteTableChanges(r)
 	a.registerRoutes(r)
 	a.registerGateways(r)

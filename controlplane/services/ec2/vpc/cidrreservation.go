@@ -7,7 +7,6 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
-	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,24 +17,24 @@ import (
 func (a *API) registerCIDRReservations(r *wire.Registry[*action.Call]) {
 	const subnet = "subnet"
 	wire.Handle(r, wire.Spec{Name: "CreateSubnetCidrReservation", Resource: subnet, Mutates: true,
-		Partial: "prefixes cannot be assigned to network interfaces"}, createCIDRReservation)
+		Partial: "IPv4 prefixes cannot be assigned to network interfaces"}, a.createCIDRReservation)
 	wire.Check(r, "CreateSubnetCidrReservation", checkCreateCIDRReservation)
 	wire.Handle(r, wire.Spec{Name: "GetSubnetCidrReservations", Resource: subnet}, getCIDRReservations)
 	wire.Handle(r, wire.Spec{Name: "DeleteSubnetCidrReservation", Resource: subnet, Mutates: true}, deleteCIDRReservation)
 }
 
 func checkCreateCIDRReservation(in *gen.CreateSubnetCidrReservationRequest) error {
-	if _, err := parseBlock("cidr", *in.Cidr); err != nil {
+	if _, err := parseReservedBlock(*in.Cidr); err != nil {
 		return err
 	}
 	return resource.CheckTagSpecs(in.TagSpecifications, "subnet-cidr-reservation")
 }
 
-func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRequest) (*gen.CreateSubnetCidrReservationResult, error) {
+func (a *API) createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRequest) (*gen.CreateSubnetCidrReservationResult, error) {
 	if !c.Knows(3) {
 		return nil, store.ErrUpgrading
 	}
-	block, err := parseBlock("cidr", *in.Cidr)
+	block, err := parseReservedBlock(*in.Cidr)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +46,11 @@ func createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRe
 	if err != nil {
 		return nil, err
 	}
-	if !s.CIDR.Contains(block.Addr()) || block.Bits() < s.CIDR.Bits() {
+	if block.Addr().Is6() {
+		if err := a.checkIPv6Reservation(c, s, block, *in.ReservationType); err != nil {
+			return nil, err
+		}
+	} else if !encloses(s.CIDR, block) {
 		return nil, apierr.New("InvalidParameterValue", "The CIDR %s is not within the subnet's CIDR %s.", block, s.CIDR)
 	}
 	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
@@ -81,9 +84,17 @@ func getCIDRReservations(c *action.Call, in *gen.GetSubnetCidrReservationsReques
 	}
 	of := append([]*gen.Filter{{Name: new("subnet-id"), Values: []string{s.ID}}}, in.Filters...)
 	rows, next, err := cidrReservationListing.Page(c, nil, of, in.MaxResults, in.NextToken)
-	return &gen.GetSubnetCidrReservationsResult{
-		SubnetIpv4CidrReservations: kit.Map(rows, toCIDRReservation), SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next,
-	}, err
+	out := &gen.GetSubnetCidrReservationsResult{
+		SubnetIpv4CidrReservations: []*gen.SubnetCidrReservation{}, SubnetIpv6CidrReservations: []*gen.SubnetCidrReservation{}, NextToken: next,
+	}
+	for _, x := range rows {
+		if x.CIDR.Addr().Is6() {
+			out.SubnetIpv6CidrReservations = append(out.SubnetIpv6CidrReservations, toCIDRReservation(x))
+		} else {
+			out.SubnetIpv4CidrReservations = append(out.SubnetIpv4CidrReservations, toCIDRReservation(x))
+		}
+	}
+	return out, err
 }
 
 func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {

@@ -25,6 +25,7 @@ func (a *API) registerInterfaces(r *wire.Registry[*action.Call]) {
 	a.registerInterfaceChanges(r)
 	a.registerInterfaceAttributes(r)
 	a.registerInterfaceAddresses(r)
+	a.registerInterfaceIPv6(r)
 }
 
 // InterfaceRow is a network interface as filters see it.
@@ -69,7 +70,7 @@ var interfaceListing = resource.Interfaces.ListingWithReader("DescribeNetworkInt
 		"attachment.status":                ofAttachment(func(t *gen.NetworkInterfaceAttachment) []string { return resource.StringValue(*t.Status) }),
 		"attachment.nat-gateway-id":        natGatewayOf,
 
-		"ipv6-addresses.ipv6-address": resource.NoValue[InterfaceRow],
+		"ipv6-addresses.ipv6-address": interfaceIPv6Addresses,
 		"operator.principal":          resource.NoValue[InterfaceRow],
 	})
 
@@ -239,7 +240,8 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 		Description:        &i.Description,
 		Groups:             GroupIdentifiers(r, i.Groups),
 		InterfaceType:      new(interfaceType(i)),
-		Ipv6Addresses:      []*gen.NetworkInterfaceIpv6Address{},
+		Ipv6Addresses:      toInterfaceIPv6(i),
+		Ipv6Address:        FirstIPv6(i),
 		MacAddress:         &i.MAC,
 		OutpostArn:         ptr.NonZero(OutpostOf(r, i)),
 		PrivateDnsName:     new(privateName(i)),
@@ -252,6 +254,9 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 		Attachment:         toAttachment(i),
 
 		ConnectionTrackingConfiguration: toTracking(i.Tracking),
+	}
+	for _, p := range i.IPv6Prefixes {
+		out.Ipv6Prefixes = append(out.Ipv6Prefixes, &gen.Ipv6PrefixSpecification{Ipv6Prefix: prefixText(p)})
 	}
 	for _, x := range heldAddresses(r, i) {
 		out.PrivateIpAddresses = append(out.PrivateIpAddresses, &gen.NetworkInterfacePrivateIpAddress{
@@ -295,7 +300,7 @@ func ToInstanceInterface(r store.Reader, i *model.Interface) *gen.InstanceNetwor
 		Description:        &i.Description,
 		Groups:             GroupIdentifiers(r, i.Groups),
 		InterfaceType:      new(interfaceType(i)),
-		Ipv6Addresses:      []*gen.InstanceIpv6Address{},
+		Ipv6Addresses:      toInstanceIPv6(i),
 		MacAddress:         &i.MAC,
 		PrivateDnsName:     new(privateName(i)),
 		PrivateIpAddress:   new(i.PrivateIP.String()),
@@ -311,6 +316,9 @@ func ToInstanceInterface(r store.Reader, i *model.Interface) *gen.InstanceNetwor
 			NetworkCardIndex:    new(int64(0)),
 			Status:              new(i.AttachmentState()),
 		},
+	}
+	for _, p := range i.IPv6Prefixes {
+		out.Ipv6Prefixes = append(out.Ipv6Prefixes, &gen.InstanceIpv6Prefix{Ipv6Prefix: prefixText(p)})
 	}
 	for _, x := range heldAddresses(r, i) {
 		shown := &gen.InstancePrivateIpAddress{Primary: new(x.primary), PrivateDnsName: new(x.privateName()), PrivateIpAddress: new(x.private.String())}
@@ -330,6 +338,7 @@ type InterfaceSpec struct {
 	PrivateIP           netip.Addr   // the zero Addr: any free one
 	Secondary           []netip.Addr // wanted ones
 	SecondaryCount      int          // and how many more of any
+	IPv6                IPv6Request  // after InSubnet, if the subnet's default is to apply
 	Groups              []string     // ids, from ResolveGroups
 	Description         string
 	AutoPublicIP        bool
@@ -372,6 +381,9 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 		Tags:                s.Tags.Clone(),
 	}
 	if err := setTracking(tx, i, s.Tracking); err != nil {
+		return nil, err
+	}
+	if err := addIPv6(tx, s.Subnet, i, s.IPv6); err != nil {
 		return nil, err
 	}
 	if s.Instance != "" {

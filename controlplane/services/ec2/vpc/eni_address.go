@@ -330,8 +330,3 @@ func CheckPrivateAddress(s *string) error {
 	}
 	return nil
 }
-
-// NoIPv6Subnet returns the error for a request for IPv6 addresses.
-func NoIPv6Subnet() error {
-	return apierr.New("InvalidParameterCombination", "IPv6 addresses are not supported: no subnet has an IPv6 CIDR block.")
-}

@@ -37,8 +37,6 @@ func checkModifyInterface(in *gen.ModifyNetworkInterfaceAttributeRequest) error 
 		return apierr.New("InvalidParameterCombination", "No attributes specified.")
 	case n > 1:
 		return apierr.New("InvalidParameterCombination", "Fields for multiple attribute types specified")
-	case ptr.Val(in.EnablePrimaryIpv6):
-		return NoIPv6Subnet()
 	case in.EnaSrdSpecification != nil && ptr.Val(in.EnaSrdSpecification.EnaSrdEnabled):
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: ENA Express.")
 	case in.ConnectionTrackingSpecification != nil:
@@ -72,6 +70,10 @@ func (a *API) modifyNetworkInterfaceAttribute(c *action.Call, in *gen.ModifyNetw
 		next.SourceDestCheck = *in.SourceDestCheck.Value
 	case in.ConnectionTrackingSpecification != nil:
 		if err := setTracking(c.Tx, &next, in.ConnectionTrackingSpecification); err != nil {
+			return nil, err
+		}
+	case in.EnablePrimaryIpv6 != nil:
+		if err := SetPrimaryIPv6(&next, *in.EnablePrimaryIpv6); err != nil {
 			return nil, err
 		}
 	case in.Groups != nil:

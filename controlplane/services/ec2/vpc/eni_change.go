@@ -33,8 +33,6 @@ func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
 		return apierr.New("UnsupportedOperation", "The requested configuration is currently not supported: %s.", what)
 	}
 	switch {
-	case ptr.Val(in.Ipv6AddressCount) > 0 || len(in.Ipv6Addresses) > 0 || ptr.Val(in.Ipv6PrefixCount) > 0 || len(in.Ipv6Prefixes) > 0 || ptr.Val(in.EnablePrimaryIpv6):
-		return NoIPv6Subnet()
 	case ptr.Val(in.Ipv4PrefixCount) > 0 || len(in.Ipv4Prefixes) > 0:
 		return unsupported("address prefixes on network interfaces")
 	case in.InterfaceType != nil && *in.InterfaceType != "interface":
@@ -47,6 +45,9 @@ func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
 		return err
 	}
 	if _, err := ParseAddressRequest(in.PrivateIpAddress, in.PrivateIpAddresses, in.SecondaryPrivateIpAddressCount); err != nil {
+		return err
+	}
+	if _, err := ipv6OfCreateInterface(in); err != nil {
 		return err
 	}
 	return resource.CheckTagSpecs(in.TagSpecifications, "network-interface")
@@ -86,9 +87,16 @@ func (a *API) createNetworkInterface(c *action.Call, in *gen.CreateNetworkInterf
 	if wanted.Total() > maxAddressesUnattached {
 		return nil, AddressLimitExceeded()
 	}
+	ipv6, err := ipv6OfCreateInterface(in)
+	if err != nil {
+		return nil, err
+	}
+	if ipv6 = ipv6.InSubnet(subnet); ipv6.Total() > maxAddressesUnattached {
+		return nil, IPv6LimitExceeded(maxAddressesUnattached)
+	}
 	tags := resource.NewTags(in.TagSpecifications, "network-interface")
 	i, err := CreateInterface(c.Tx, c.Owner(), InterfaceSpec{
-		Subnet: subnet, PrivateIP: wanted.Primary, Secondary: wanted.Secondary, SecondaryCount: wanted.SecondaryCount,
+		Subnet: subnet, PrivateIP: wanted.Primary, Secondary: wanted.Secondary, SecondaryCount: wanted.SecondaryCount, IPv6: ipv6,
 		Groups: groups, Description: ptr.Val(in.Description), SourceDestCheck: true, Tags: tags, Tracking: in.ConnectionTrackingSpecification,
 	})
 	if apierr.Is(err, "InvalidIPAddress.InUse") { // which a launch says in other words
@@ -169,6 +177,11 @@ func (a *API) fits(c *action.Call, i *instanceRow, eni *model.Interface, index i
 			return apierr.New("InvalidParameterValue", "Instance '%s' already has an interface attached at device index '%d'.", i.ID, index)
 		}
 	}
+	if eni.HasIPv6() {
+		if err := checkHostsCarryIPv6(c, i.ID); err != nil {
+			return err
+		}
+	}
 	t := a.deps.InstanceLimits(i.Type)
 	if t == nil { // the operator's file has changed since
 		return nil
@@ -180,6 +193,8 @@ func (a *API) fits(c *action.Call, i *instanceRow, eni *model.Interface, index i
 		return apierr.New("InvalidParameterValue", "Device index %d exceeds the limit for %s", index, t.Name)
 	case len(eni.PrivateIPs()) > t.Addresses:
 		return AddressLimitExceeded()
+	case IPv6Count(eni) > t.Addresses:
+		return IPv6LimitExceeded(t.Addresses)
 	}
 	return nil
 }

@@ -22,8 +22,7 @@ func (a *API) registerGateways(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DetachInternetGateway", Resource: "internet-gateway", Mutates: true}, a.detachInternetGateway)
 	wire.Handle(r, wire.Spec{Name: "DeleteInternetGateway", Resource: "internet-gateway", Mutates: true}, a.deleteInternetGateway)
 
-	wire.Handle(r, wire.Spec{Name: "CreateEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true,
-		Partial: "routes can name the gateway, but it carries no traffic, because IPv6 is not supported"}, a.createEgressOnlyGateway)
+	wire.Handle(r, wire.Spec{Name: "CreateEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true}, a.createEgressOnlyGateway)
 	wire.Check(r, "CreateEgressOnlyInternetGateway", func(in *gen.CreateEgressOnlyInternetGatewayRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, "egress-only-internet-gateway")
 	})

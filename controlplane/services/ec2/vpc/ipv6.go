@@ -11,10 +11,7 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// IPv6Unsupported returns the error for a parameter or value that needs IPv6 addresses.
-func IPv6Unsupported(what string) error {
-	return apierr.New("InvalidParameterValue", "%s is not supported, because this network does not support IPv6. Use IPv4 instead.", what)
-}
+var anywhereIPv6 = netip.MustParsePrefix("::/0")
 
 // parseIPv6CIDR reads an IPv6 range, and drops the bits of its host part.
 func parseIPv6CIDR(s string) (netip.Prefix, error) {

@@ -11,18 +11,21 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-var networkACLListing = resource.NetworkACLs.Listing("DescribeNetworkAcls", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[*model.NetworkACL]{
-	"association.association-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Values(n.Subnets)) },
-	"association.network-acl-id": func(n *model.NetworkACL) []string {
-		if len(n.Subnets) == 0 {
+type aclRow = resource.RowWithReader[*model.NetworkACL]
+
+var networkACLListing = resource.NetworkACLs.ListingWithReader("DescribeNetworkAcls", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[aclRow]{
+	"association.association-id": func(n aclRow) []string { return slices.Collect(maps.Values(n.Row.Subnets)) },
+	"association.network-acl-id": func(n aclRow) []string {
+		if len(n.Row.Subnets) == 0 {
 			return nil
 		}
-		return []string{n.ID}
+		return []string{n.Row.ID}
 	},
-	"association.subnet-id": func(n *model.NetworkACL) []string { return slices.Collect(maps.Keys(n.Subnets)) },
-	"default":               func(n *model.NetworkACL) []string { return resource.BoolValue(n.Default) },
+	"association.subnet-id": func(n aclRow) []string { return slices.Collect(maps.Keys(n.Row.Subnets)) },
+	"default":               func(n aclRow) []string { return resource.BoolValue(n.Row.Default) },
 	"entry.cidr":            resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.PrefixValue(e.CIDR) }),
 	"entry.egress":          resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.BoolValue(e.Egress) }),
 	"entry.icmp.code":       resource.Each(shownEntries, ofICMP(func(e model.ACLEntry) int { return e.ICMPCode })),
@@ -33,20 +36,24 @@ var networkACLListing = resource.NetworkACLs.Listing("DescribeNetworkAcls", wire
 	"entry.protocol":        resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.StringValue(e.Protocol) }),
 	"entry.rule-action":     resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.StringValue(ruleAction(e)) }),
 	"entry.rule-number":     resource.Each(shownEntries, func(e model.ACLEntry) []string { return resource.IntValue(e.Number) }),
-	"network-acl-id":        func(n *model.NetworkACL) []string { return resource.StringValue(n.ID) },
-	"owner-id":              func(n *model.NetworkACL) []string { return resource.StringValue(n.Account) },
-	"vpc-id":                func(n *model.NetworkACL) []string { return resource.StringValue(n.VPC) },
+	"network-acl-id":        func(n aclRow) []string { return resource.StringValue(n.Row.ID) },
+	"owner-id":              func(n aclRow) []string { return resource.StringValue(n.Row.Account) },
+	"vpc-id":                func(n aclRow) []string { return resource.StringValue(n.Row.VPC) },
 })
 
-// lastACLEntry is the number of the entries that nobody can remove; EC2 shows them as *.
-const lastACLEntry = 32767
+// lastACLEntry is the number of the entries that nobody can remove; EC2 shows them as *. A VPC with an IPv6 block
+// has a second pair for ::/0.
+const lastACLEntry, lastIPv6ACLEntry = 32767, 32768
 
 // shownEntries are an ACL's entries as EC2 lists them: egress first, by number, with the
 // last one of each direction.
-func shownEntries(n *model.NetworkACL) []model.ACLEntry {
-	out := ownEntries(n)
+func shownEntries(n aclRow) []model.ACLEntry {
+	out, dualStack := ownEntries(n.Row), store.VPCs.Get(n.Reader, n.Row.VPC).DualStack()
 	for _, egress := range []bool{true, false} {
 		out = append(out, model.ACLEntry{Number: lastACLEntry, Egress: egress, Protocol: protoAll, CIDR: anywhere})
+		if dualStack {
+			out = append(out, model.ACLEntry{Number: lastIPv6ACLEntry, Egress: egress, Protocol: protoAll, IPv6CIDR: anywhereIPv6})
+		}
 	}
 	slices.SortFunc(out, func(x, y model.ACLEntry) int {
 		if x.Egress != y.Egress {
@@ -100,13 +107,14 @@ func (a *API) describeNetworkAcls(c *action.Call, in *gen.DescribeNetworkAclsReq
 	return &gen.DescribeNetworkAclsResult{NetworkAcls: kit.Map(rows, toNetworkACL), NextToken: next}, err
 }
 
-func toNetworkACL(n *model.NetworkACL) *gen.NetworkAcl {
+func toNetworkACL(row aclRow) *gen.NetworkAcl {
+	n := row.Row
 	out := &gen.NetworkAcl{
 		NetworkAclId: &n.ID,
 		OwnerId:      &n.Account,
 		VpcId:        &n.VPC,
 		IsDefault:    &n.Default,
-		Entries:      kit.Map(shownEntries(n), toACLEntry),
+		Entries:      kit.Map(shownEntries(row), toACLEntry),
 		Tags:         resource.TagsOrEmpty(n.Tags),
 	}
 	out.Associations = kit.Map(slices.Sorted(maps.Keys(n.Subnets)), func(subnet string) *gen.NetworkAclAssociation {

@@ -51,7 +51,7 @@ func (a *API) createNetworkACL(c *action.Call, in *gen.CreateNetworkAclRequest) 
 	}
 	n := &model.NetworkACL{ID: ids.New(ids.NetworkACL), Owned: c.Owner(), VPC: vpc.ID, Subnets: map[string]string{}, Tags: tags["network-acl"].Clone()}
 	c.Made = n.ID
-	return &gen.CreateNetworkAclResult{NetworkAcl: toNetworkACL(n), ClientToken: in.ClientToken}, store.NetworkACLs.Put(c.Tx, n)
+	return &gen.CreateNetworkAclResult{NetworkAcl: toNetworkACL(aclRow{Row: n, Reader: c}), ClientToken: in.ClientToken}, store.NetworkACLs.Put(c.Tx, n)
 }
 
 func (a *API) deleteNetworkACL(c *action.Call, in *gen.DeleteNetworkAclRequest) (*gen.DeleteNetworkAclResult, error) {

@@ -282,6 +282,9 @@ func toPeeringSide(row peeringRow, s *model.PeeringSide, open bool) *gen.VpcPeer
 	for _, block := range v.CIDRs() {
 		out.CidrBlockSet = append(out.CidrBlockSet, &gen.CidrBlock{CidrBlock: new(block.String())})
 	}
+	for _, block := range v.IPv6CIDRs() {
+		out.Ipv6CidrBlockSet = append(out.Ipv6CidrBlockSet, &gen.Ipv6CidrBlock{Ipv6CidrBlock: prefixText(block)})
+	}
 	out.PeeringOptions = &gen.VpcPeeringConnectionOptionsDescription{
 		AllowDnsResolutionFromRemoteVpc: &s.RemoteDNS, AllowEgressFromLocalClassicLinkToRemoteVpc: new(false), AllowEgressFromLocalVpcToRemoteClassicLink: new(false),
 	}

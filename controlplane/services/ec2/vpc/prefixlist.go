@@ -31,7 +31,6 @@ func (a *API) registerPrefixLists(r *wire.Registry[*action.Call]) {
 		return wire.Spec{Name: name, Resource: "prefix-list", Mutates: mutates}
 	}
 	create := handle("CreateManagedPrefixList", true)
-	create.Partial = "IPv6 lists match nothing"
 	wire.Handle(r, create, a.createManagedPrefixList)
 	wire.Check(r, "CreateManagedPrefixList", checkCreatePrefixList)
 	wire.Handle(r, handle("ModifyManagedPrefixList", true), a.modifyManagedPrefixList)

@@ -44,6 +44,18 @@ var (
 		Noun: "VPC Block Public Access exclusions", AWS: "vpc", Title: "VPC Block Public Access exclusions per account per Region"}
 )
 
+// The quotas of IPv6. The number of reservations is Mica's own, because a /64 does not bound it.
+var (
+	quotaIPv6Blocks = quota.Quota{
+		Name: "ipv6-cidr-blocks-per-vpc", Default: 5, Error: "CidrLimitExceeded", Noun: "IPv6 CIDR blocks of the VPC",
+		AWS: "vpc/L-085A6257", Title: "IPv6 CIDR blocks per VPC",
+	}
+	quotaIPv6Reservations = quota.Quota{
+		Name: "ipv6-cidr-reservations-per-subnet", Default: 32, Error: "ResourceLimitExceeded", Noun: "IPv6 CIDR reservations of the subnet",
+		AWS: "vpc", Title: "IPv6 CIDR reservations per subnet",
+	}
+)
+
 // The quotas of VPC endpoints: AWS PrivateLink guide, "AWS PrivateLink quotas".
 var (
 	quotaGatewayEndpoints = quota.Quota{
@@ -60,7 +72,7 @@ var (
 func Quotas() []quota.Quota {
 	return []quota.Quota{
 		quotaVPCs, quotaBlocks, quotaSubnets, quotaRouteTables, quotaRoutes, quotaGateways, quotaEgressGateways, quotaNATGateways,
-		quotaVPNGateways, quotaCustomerGateways, quotaExclusions,
+		quotaVPNGateways, quotaCustomerGateways, quotaExclusions, quotaIPv6Blocks, quotaIPv6Reservations,
 		quotaConnectEndpoints, AddressesQuota, quotaPeerings, quotaPendingPeerings,
 	}
 }

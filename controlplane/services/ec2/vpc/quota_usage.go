@@ -33,6 +33,9 @@ func QuotaUsage() map[string]resource.Usage {
 		quotaPeerings.Name:           perVPC(store.Peerings, isActive),
 		quotaInterfaceEndpoints.Name: perVPC(store.VPCEndpoints, func(e *model.VPCEndpoint) bool { return !e.Gateway }),
 
+		quotaIPv6Blocks.Name:       resource.Highest(store.VPCs, func(_ store.Reader, v *model.VPC) int { return len(v.IPv6Blocks) }),
+		quotaIPv6Reservations.Name: resource.Highest(store.Subnets, ipv6Reservations),
+
 		quotaBlocks.Name:          resource.Highest(store.VPCs, func(_ store.Reader, v *model.VPC) int { return len(v.CIDRs()) }),
 		quotaRoutes.Name:          resource.Highest(store.RouteTables, routesUsed),
 		quotaGroupRules.Name:      resource.Highest(store.SecurityGroups, rulesUsed),

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-const routePartial = "IPv6 routes are stored only; no transit, local or carrier gateways; no endpoints"
+const routePartial = "no NAT64; no transit, local or carrier gateways; no endpoints"
 
 func (a *API) registerRoutes(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateRoute", Resource: "route-table", Mutates: true, Partial: routePartial}, a.createRoute)
@@ -197,6 +197,9 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 	} else if linkLocal.Contains(r.Destination.Addr()) {
 		return r, apierr.New("InvalidParameterValue", "The destination %s is in the link-local range, which is not routed.", r.Destination)
 	}
+	if encloses(model.IPv6Services, r.IPv6Destination) && store.VPCs.Get(c, t.VPC).DualStack() {
+		return r, apierr.New("InvalidParameterValue", "The destination %s is reserved for the metadata, DNS and time services.", r.IPv6Destination)
+	}
 	named, _ := q.one()
 	if named.parameter == "" || named.parameter == "gatewayId" && *named.id == localTarget {
 		if findRoute(t, r) < 0 || !isLocal(c, t, r) {
@@ -215,7 +218,7 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 // isLocal reports whether a route's destination is a block of the table's VPC.
 func isLocal(r store.Reader, t *model.RouteTable, x model.Route) bool {
 	v := store.VPCs.Get(r, t.VPC)
-	return v != nil && x.PrefixList == "" && slices.Contains(v.CIDRs(), x.Destination)
+	return v != nil && x.PrefixList == "" && slices.Contains(allBlocks(v), cmp.Or(x.Destination, x.IPv6Destination))
 }
 
 // checkInside refuses routes within the VPC that EC2 does: a more specific route than the
@@ -225,12 +228,12 @@ func checkInside(r store.Reader, t *model.RouteTable, x model.Route) error {
 	if v == nil || x.PrefixList != "" {
 		return nil
 	}
-	within := func(p netip.Prefix) bool { return p.Contains(x.Destination.Addr()) && p.Bits() <= x.Destination.Bits() }
-	if !slices.ContainsFunc(v.CIDRs(), within) {
+	to := cmp.Or(x.Destination, x.IPv6Destination)
+	if !slices.ContainsFunc(allBlocks(v), func(p netip.Prefix) bool { return encloses(p, to) }) {
 		return nil
 	}
 	for s := range store.Subnets.By(r, "vpc", v.ID) {
-		if s.CIDR != x.Destination {
+		if s.CIDR != to && s.IPv6.CIDR != to {
 			continue
 		}
 		if !ids.Valid(ids.Interface, x.Target) && !ids.Valid(ids.NATGateway, x.Target) {
@@ -238,7 +241,7 @@ func checkInside(r store.Reader, t *model.RouteTable, x model.Route) error {
 		}
 		return nil
 	}
-	if slices.Contains(v.CIDRs(), x.Destination) && ids.Valid(ids.Interface, x.Target) {
+	if slices.Contains(allBlocks(v), to) && ids.Valid(ids.Interface, x.Target) {
 		return nil // ReplaceRoute of the local route itself
 	}
 	return apierr.New("InvalidParameterValue", "Route destination doesn't match any subnet CIDR blocks.")

@@ -75,6 +75,11 @@ func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupReq
 	if err := store.SecurityRules.Put(c.Tx, allowAllRule(c.Tx, g, true, anywhere, "")); err != nil {
 		return nil, err
 	}
+	if vpc.DualStack() {
+		if err := store.SecurityRules.Put(c.Tx, allowAllRule(c.Tx, g, true, anywhereIPv6, "")); err != nil {
+			return nil, err
+		}
+	}
 	c.Made = g.ID
 	return &gen.CreateSecurityGroupResult{GroupId: &g.ID, SecurityGroupArn: resourceARN(g.Owned, "security-group", g.ID), Tags: resource.ToTags(g.Tags)}, nil
 }

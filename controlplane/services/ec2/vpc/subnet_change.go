@@ -19,17 +19,18 @@ import (
 )
 
 func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6, no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6-only subnets, no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
 	wire.Check(r, "CreateSubnet", checkCreateSubnet)
 	wire.Handle(r, wire.Spec{Name: "DeleteSubnet", Resource: "subnet", Mutates: true}, a.deleteSubnet)
-	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true, Partial: "no IPv6, no customer-owned addresses"}, a.modifySubnetAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true,
+		Partial: "EnableDns64 is only stored; no customer-owned addresses"}, a.modifySubnetAttribute)
 }
 
 func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
 	switch {
-	case in.Ipv6CidrBlock != nil || ptr.Val(in.Ipv6Native) || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil:
-		return IPv6Unsupported("An IPv6 CIDR block")
-	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
+	case ptr.Val(in.Ipv6Native):
+		return noIPv6OnlySubnets()
+	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil:
 		return noIPAM()
 	case in.CidrBlock == nil:
 		return resource.MissingParameter("cidrBlock")
@@ -74,6 +75,11 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	s := &model.Subnet{
 		ID: ids.New(ids.Subnet), Owned: c.Owner(), VPC: v.ID, Zone: zone, CIDR: block,
 		Created: c.Now(), Tags: tags,
+	}
+	if in.Ipv6CidrBlock != nil {
+		if s.IPv6, err = newSubnetBlock(c, v, *in.Ipv6CidrBlock); err != nil {
+			return nil, err
+		}
 	}
 	if err := a.placeOnOutpost(c, in, s); err != nil {
 		return nil, err
@@ -151,12 +157,12 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 			asked++
 		}
 	}
-	var ipv6, dns64, aaaa, pool, noLNI bool
+	var pool, noLNI bool
 	set(in.MapPublicIpOnLaunch, &next.MapPublicIP)
 	set(in.EnableResourceNameDnsARecordOnLaunch, &next.ARecord)
-	set(in.AssignIpv6AddressOnCreation, &ipv6)
-	set(in.EnableDns64, &dns64)
-	set(in.EnableResourceNameDnsAAAARecordOnLaunch, &aaaa)
+	set(in.AssignIpv6AddressOnCreation, &next.AssignIPv6)
+	set(in.EnableDns64, &next.DNS64)
+	set(in.EnableResourceNameDnsAAAARecordOnLaunch, &next.AAAARecord)
 	set(in.MapCustomerOwnedIpOnLaunch, &pool)
 	set(in.DisableLniAtDeviceIndex, &noLNI)
 	if noLNI {
@@ -173,8 +179,8 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 		asked++
 	}
 	switch {
-	case ipv6 || dns64 || aaaa:
-		return nil, IPv6Unsupported("This attribute")
+	case (next.AssignIPv6 || next.DNS64 || next.AAAARecord) && !s.DualStack():
+		return nil, NoIPv6Block("This attribute", s.ID)
 	case pool || in.CustomerOwnedIpv4Pool != nil:
 		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: customer-owned IP addresses.")
 	case asked == 0:

@@ -28,10 +28,10 @@ var vpcListing = resource.VPCs.Listing("DescribeVpcs", wire.PageLimits{Min: 5, M
 	"vpc-id":                                vpcID,
 	"vpcId":                                 vpcID,
 
-	"ipv6-cidr-block-association.ipv6-cidr-block": resource.NoValue[*model.VPC],
-	"ipv6-cidr-block-association.ipv6-pool":       resource.NoValue[*model.VPC],
-	"ipv6-cidr-block-association.association-id":  resource.NoValue[*model.VPC],
-	"ipv6-cidr-block-association.state":           resource.NoValue[*model.VPC],
+	"ipv6-cidr-block-association.ipv6-cidr-block": vpcIPv6Blocks(func(b model.IPv6Block) string { return b.CIDR.String() }),
+	"ipv6-cidr-block-association.ipv6-pool":       vpcIPv6Blocks(poolOf),
+	"ipv6-cidr-block-association.association-id":  vpcIPv6Blocks(func(b model.IPv6Block) string { return b.ID }),
+	"ipv6-cidr-block-association.state":           vpcIPv6Blocks(func(model.IPv6Block) string { return "associated" }),
 })
 
 func vpcCIDR(v *model.VPC) []string { return resource.PrefixValue(v.CIDR) }
@@ -60,7 +60,7 @@ func (a *API) describeVpcs(c *action.Call, in *gen.DescribeVpcsRequest) (*gen.De
 }
 
 func toVPC(r store.Reader, v *model.VPC) *gen.Vpc {
-	return &gen.Vpc{
+	out := &gen.Vpc{
 		VpcId:                   &v.ID,
 		OwnerId:                 &v.Account,
 		CidrBlock:               new(v.CIDR.String()),
@@ -72,6 +72,10 @@ func toVPC(r store.Reader, v *model.VPC) *gen.Vpc {
 		Tags:                    resource.ToTags(v.Tags),
 		CidrBlockAssociationSet: kit.Map(blocksOf(v), func(b model.CIDRBlock) *gen.VpcCidrBlockAssociation { return toBlock(b, "associated") }),
 	}
+	for _, b := range v.IPv6Blocks {
+		out.Ipv6CidrBlockAssociationSet = append(out.Ipv6CidrBlockAssociationSet, toVPCIPv6Block(v, b, "associated"))
+	}
+	return out
 }
 
 func (a *API) describeVpcAttribute(c *action.Call, in *gen.DescribeVpcAttributeRequest) (*gen.DescribeVpcAttributeResult, error) {

@@ -16,27 +16,28 @@ import (
 )
 
 func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateVpc", Resource: "vpc", Mutates: true, Partial: "no IPv6, no IPAM pools"}, a.createVpc)
+	wire.Handle(r, wire.Spec{Name: "CreateVpc", Resource: "vpc", Mutates: true, Partial: "no IPAM pools; an IPv6 block is a /56"}, a.createVpc)
 	wire.Check(r, "CreateVpc", checkCreateVpc)
 	wire.Handle(r, wire.Spec{Name: "DeleteVpc", Resource: "vpc", Mutates: true}, a.deleteVpc)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcAttribute", Resource: "vpc", Mutates: true}, a.modifyVpcAttribute)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcTenancy", Resource: "vpc", Mutates: true}, a.modifyVpcTenancy)
-	wire.Handle(r, wire.Spec{Name: "AssociateVpcCidrBlock", Resource: "vpc", Mutates: true, Partial: "no IPv6, no IPAM pools"}, a.associateVpcCidrBlock)
+	wire.Handle(r, wire.Spec{Name: "AssociateVpcCidrBlock", Resource: "vpc", Mutates: true, Partial: "no IPAM pools; an IPv6 block is a /56"}, a.associateVpcCidrBlock)
 	wire.Handle(r, wire.Spec{Name: "DisassociateVpcCidrBlock", Resource: "vpc", Mutates: true}, a.disassociateVpcCidrBlock)
 	wire.Handle(r, wire.Spec{Name: "CreateDefaultVpc", Resource: "vpc", Mutates: true}, a.createDefaultVpc)
-	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6"}, a.createDefaultSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6-only subnets"}, a.createDefaultSubnet)
 	wire.Check(r, "CreateDefaultSubnet", func(in *gen.CreateDefaultSubnetRequest) error {
 		if ptr.Val(in.Ipv6Native) {
-			return IPv6Unsupported("Ipv6Native")
+			return noIPv6OnlySubnets()
 		}
 		return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
 	})
 }
 
 func checkCreateVpc(in *gen.CreateVpcRequest) error {
+	if err := ipv6BlockOfCreate(in).check(); err != nil {
+		return err
+	}
 	switch {
-	case ptr.Val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
-		return IPv6Unsupported("An IPv6 CIDR block")
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return noIPAM()
 	case in.CidrBlock == nil:
@@ -73,6 +74,11 @@ func (a *API) createVpc(c *action.Call, in *gen.CreateVpcRequest) (*gen.CreateVp
 	}
 	for _, step := range []func() error{n.makeMainTable, n.makeGroup, n.makeACL} {
 		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	if ipv6 := ipv6BlockOfCreate(in); ipv6.wanted() {
+		if n.vpc, err = a.addIPv6Block(c, n.vpc, ipv6); err != nil {
 			return nil, err
 		}
 	}
@@ -178,9 +184,13 @@ func (a *API) modifyVpcTenancy(c *action.Call, in *gen.ModifyVpcTenancyRequest) 
 }
 
 func (a *API) associateVpcCidrBlock(c *action.Call, in *gen.AssociateVpcCidrBlockRequest) (*gen.AssociateVpcCidrBlockResult, error) {
+	ipv6 := ipv6BlockOfAssociate(in)
+	if err := ipv6.check(); err != nil {
+		return nil, err
+	}
 	switch {
-	case ptr.Val(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6Pool != nil || in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil || in.Ipv6CidrBlockNetworkBorderGroup != nil:
-		return nil, IPv6Unsupported("An IPv6 CIDR block")
+	case ipv6.wanted():
+		return a.associateVPCIPv6(c, in)
 	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil:
 		return nil, noIPAM()
 	case in.CidrBlock == nil:
@@ -231,6 +241,9 @@ func (a *API) disassociateVpcCidrBlock(c *action.Call, in *gen.DisassociateVpcCi
 	for v := range resource.OwnedRows(store.VPCs)(c) {
 		if id == vpcCIDRAssociation(v) {
 			return nil, apierr.New("OperationNotPermitted", "The vpc CIDR block with association ID %s may not be disassociated. It is the primary IPv4 CIDR block of the VPC", id)
+		}
+		if k := slices.IndexFunc(v.IPv6Blocks, func(b model.IPv6Block) bool { return b.ID == id }); k >= 0 {
+			return disassociateVPCIPv6(c, v, k)
 		}
 		k := slices.IndexFunc(v.Secondary, func(b model.CIDRBlock) bool { return b.ID == id })
 		if k < 0 {

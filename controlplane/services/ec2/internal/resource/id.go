@@ -49,6 +49,7 @@ var (
 	FleetKind               = IDKind{ids.Fleet, "InvalidFleetId.Malformed", "InvalidFleetId.NotFound", "fleet ID", false}
 	ConnectEndpointKind     = IDKind{ids.ConnectEndpoint, "InvalidInstanceConnectEndpointId.Malformed", "InvalidInstanceConnectEndpointId.NotFound", "instance connect endpoint ID", false}
 	CIDRReservationKind     = IDKind{ids.CIDRReservation, "InvalidSubnetCidrReservationID.Malformed", "InvalidSubnetCidrReservationID.NotFound", "subnet CIDR reservation ID", false}
+	IPv6PoolKind            = IDKind{ids.IPv6Pool, "InvalidIpv6PoolID.Malformed", "InvalidIpv6PoolID.NotFound", "IPv6 pool ID", false}
 	PeeringKind             = IDKind{ids.Peering, "InvalidVpcPeeringConnectionId.Malformed", "InvalidVpcPeeringConnectionID.NotFound", "vpcPeeringConnection ID", false}
 	ProfileAssociationKind  = IDKind{ids.ProfileAssoc, "InvalidAssociationID.Malformed", "InvalidAssociationID.NotFound", "association ID", false}
 	PlacementGroupKind      = IDKind{ids.PlacementGroup, "InvalidPlacementGroupId.Malformed", "InvalidPlacementGroup.Unknown", "Placement Group", false}

@@ -1,0 +1,92 @@
+package dispatch
+
+import (
+	"fmt"
+	"net/netip"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// icmpv6 is the protocol's number.
+const icmpv6 = 58
+
+// egressOnly is the target of routes to an egress-only internet gateway.
+const egressOnly = "eigw"
+
+func texts[T fmt.Stringer](all []T) (out []string) {
+	for _, x := range all {
+		out = append(out, x.String())
+	}
+	return out
+}
+
+// ipv6Block returns a subnet's IPv6 block, or "" if it has none.
+func ipv6Block(s *model.Subnet) string {
+	if !s.DualStack() {
+		return ""
+	}
+	return s.IPv6.CIDR.String()
+}
+
+func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agentpb.Route {
+	if !s.DualStack() {
+		return nil
+	}
+	return a.routes(s, gateways, true)
+}
+
+// ipv6Target is target for an IPv6 route of a subnet. IPv6 has no public addresses to leave out, so VPC Block Public
+// Access makes the routes to gateways blackholes. NAT gateways and gateway endpoints carry no IPv6.
+func (a *assigner) ipv6Target(s *model.Subnet, id string, gateways map[string]bool) string {
+	mode := func() model.BlockMode { return store.BlockModeOf(a.r, s.Owned, s.VPC, s.ID) }
+	switch {
+	case gateways[id] && mode() == model.BlockOff:
+		return internet
+	case ids.Valid(ids.EgressOnly, id) && store.EgressOnlyGateways.Get(a.r, id) != nil && mode() != model.BlockBidirectional:
+		return egressOnly
+	case ids.Valid(ids.Interface, id), ids.Valid(ids.Peering, id):
+		return id
+	}
+	return "blackhole"
+}
+
+// addAAAA makes the resource name of a primary interface's instance resolve to the first IPv6 address, if the instance
+// has EnableResourceNameDnsAAAARecord.
+func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
+	if n.DeviceIndex != 0 || len(n.IPv6) == 0 {
+		return
+	}
+	if i := store.Instances.Get(a.r, n.Instance); i == nil || !i.AAAARecord {
+		return
+	}
+	if name.Ipv6 = []string{n.IPv6[0].IP.String()}; name.Resource == "" {
+		name.Ipv6Resource = n.Instance
+	}
+}
+
+// peeredName returns what a peered VPC knows of a name: the public name. Only that of a load balancer has AAAA answers.
+func peeredName(name *agentpb.Name) *agentpb.Name {
+	out := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
+	if name.Ipv6Resource == name.PublicName {
+		out.Ipv6Resource, out.Ipv6 = name.Ipv6Resource, name.Ipv6
+	}
+	return out
+}
+
+// fromIPv6 reads back the IPv6 addresses and prefixes that toInterface sent.
+func fromIPv6(n *agentpb.Interface) (addresses []model.IPv6Address, prefixes []netip.Prefix) {
+	for k, s := range n.Ipv6Addresses {
+		a := model.IPv6Address{IP: addr(s)}
+		a.Chosen = k >= len(n.Ipv6LanIds) || n.Ipv6LanIds[k] != a.LANID()
+		addresses = append(addresses, a)
+	}
+	for _, s := range n.Ipv6Prefixes {
+		if p, err := netip.ParsePrefix(s); err == nil {
+			prefixes = append(prefixes, p)
+		}
+	}
+	return addresses, prefixes
+}

@@ -1,0 +1,106 @@
+package ec2
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// checkLaunchIPv6 checks the IPv6 parameters of one interface, in a launch of at most so many instances.
+func checkLaunchIPv6(s *gen.InstanceNetworkInterfaceSpecification, most int64) error {
+	q, err := vpc.ParseIPv6Request(s)
+	switch {
+	case err != nil:
+		return err
+	case most > 1 && len(q.Addresses)+len(q.Prefixes) > 0:
+		return apierr.New("InvalidParameterCombination", "IPv6 addresses or prefixes cannot be specified when launching multiple instances")
+	case s.NetworkInterfaceId != nil && q.Total() > 0:
+		return apierr.New("InvalidParameterCombination", "IPv6 addresses or prefixes cannot be specified for an existing network interface")
+	}
+	return nil
+}
+
+// resolveIPv6 fills in the IPv6 addresses that a launch asks for on the interface.
+func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecification) (err error) {
+	spec := *s
+	if n.index == 0 && ptr.Val(l.in.EnablePrimaryIpv6) {
+		spec.PrimaryIpv6 = new(true)
+	}
+	if n.ipv6, err = vpc.ParseIPv6Request(&spec); err != nil {
+		return err
+	}
+	count := n.ipv6.InSubnet(n.subnet).Total()
+	if n.existing != nil {
+		eni := *n.existing
+		if err := vpc.SetPrimaryIPv6(&eni, eni.PrimaryIPv6 || n.ipv6.Primary); err != nil {
+			return err
+		}
+		n.existing, count = &eni, vpc.IPv6Count(&eni)
+	}
+	if count > l.instanceType.Addresses {
+		return vpc.IPv6LimitExceeded(l.instanceType.Addresses)
+	}
+	return nil
+}
+
+// subnetIn returns the interface's subnet if the launch goes to a zone, or nil if it would have none there.
+func (n *nic) subnetIn(c *action.Call, zone string) *model.Subnet {
+	if n.subnet != nil {
+		return n.subnet
+	}
+	s, _ := vpc.DefaultSubnet(c, zone) // settleNetwork reports the error
+	return s
+}
+
+// keepIPv6Zones removes the zones whose subnets lack an IPv6 block that the launch needs. It fails if no zone is left.
+func (l *launch) keepIPv6Zones(c *action.Call) error {
+	var refusal error
+	l.zones = slices.DeleteFunc(l.zones, func(zone string) bool {
+		for _, n := range l.nics {
+			switch s := n.subnetIn(c, zone); {
+			case s == nil || s.DualStack():
+				continue
+			case n.ipv6.InSubnet(s).Total() > 0:
+				refusal = vpc.NoIPv6Block("IPv6 addresses", s.ID)
+			case n.index == 0 && ptr.Val(ptr.Val(l.in.PrivateDnsNameOptions).EnableResourceNameDnsAAAARecord):
+				refusal = vpc.NoIPv6Block("EnableResourceNameDnsAAAARecord", s.ID)
+			default:
+				continue
+			}
+			return true
+		}
+		return false
+	})
+	if len(l.zones) == 0 {
+		return refusal
+	}
+	return nil
+}
+
+// dualStack reports whether the launch can put an interface into a subnet with an IPv6 block.
+func (l *launch) dualStack(c *action.Call, zones []string) bool {
+	return slices.ContainsFunc(zones, func(zone string) bool {
+		return slices.ContainsFunc(l.nics, func(n nic) bool { return n.subnetIn(c, zone).DualStack() })
+	})
+}
+
+// checkMetadataStorable refuses HttpProtocolIpv6 while older servers would not pass it to the hosts.
+func checkMetadataStorable(c *action.Call, o model.MetadataOptions) error {
+	if o.HTTPIPv6 == "enabled" && !c.Knows(11) {
+		return store.ErrUpgrading
+	}
+	return nil
+}
+
+// noIPv6Hosts is the error for a launch or a start that failed because the suitable hosts do not carry IPv6.
+func noIPv6Hosts(zones []string) error {
+	return apierr.New("Unsupported", "The requested configuration is currently not supported: the subnet has an IPv6 CIDR block, and "+
+		"no suitable host in the Availability Zone (%s) supports IPv6. The operator can see why with `mica doctor`.", strings.Join(zones, ", "))
+}

@@ -1,0 +1,182 @@
+package vpc
+
+import (
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+func registerSubnetIPv6(r *wire.Registry[*action.Call]) {
+	wire.Handle(r, wire.Spec{Name: "AssociateSubnetCidrBlock", Resource: "subnet", Mutates: true, Partial: "a block is a /64"}, associateSubnetBlock)
+	wire.Check(r, "AssociateSubnetCidrBlock", checkAssociateSubnetBlock)
+	wire.Handle(r, wire.Spec{Name: "DisassociateSubnetCidrBlock", Resource: "subnet", Mutates: true}, disassociateSubnetBlock)
+}
+
+func noIPv6OnlySubnets() error {
+	return apierr.New("Unsupported", "The requested configuration is currently not supported: IPv6-only subnets (Ipv6Native). "+
+		"Give the subnet both an IPv4 and an IPv6 CIDR block.")
+}
+
+// NoIPv6Block returns the error for a setting that needs a subnet with an IPv6 block.
+func NoIPv6Block(what, subnet string) error {
+	return apierr.New("InvalidParameterValue", "%s cannot be used, because the subnet '%s' has no IPv6 CIDR block. "+
+		"Add a block with AssociateSubnetCidrBlock.", what, subnet)
+}
+
+// newSubnetBlock checks that a subnet of a VPC can get an IPv6 block, and returns the association.
+func newSubnetBlock(r store.Reader, v *model.VPC, cidr string) (model.IPv6Block, error) {
+	block, err := parseIPv6CIDR(cidr)
+	if err != nil {
+		return model.IPv6Block{}, err
+	}
+	if block.Bits() != model.IPv6SubnetBits || !overlapsAny(v.IPv6CIDRs(), block) {
+		return model.IPv6Block{}, apierr.New("InvalidSubnet.Range",
+			"The IPv6 CIDR '%s' is invalid. It must be a /%d in an IPv6 CIDR block of the VPC.", block, model.IPv6SubnetBits)
+	}
+	for s := range store.Subnets.By(r, "vpc", v.ID) {
+		if s.IPv6.CIDR == block {
+			return model.IPv6Block{}, apierr.New("InvalidSubnet.Conflict", "The IPv6 CIDR '%s' conflicts with another subnet", block)
+		}
+	}
+	return model.IPv6Block{ID: ids.New(ids.SubnetCIDRAssoc), CIDR: block}, nil
+}
+
+func checkAssociateSubnetBlock(in *gen.AssociateSubnetCidrBlockRequest) error {
+	if in.Ipv6CidrBlock == nil {
+		return resource.MissingParameter("ipv6CidrBlock")
+	}
+	_, err := parseIPv6CIDR(*in.Ipv6CidrBlock)
+	return err
+}
+
+func associateSubnetBlock(c *action.Call, in *gen.AssociateSubnetCidrBlockRequest) (*gen.AssociateSubnetCidrBlockResult, error) {
+	s, err := resource.Subnets.Require(c, ptr.Val(in.SubnetId))
+	if err != nil {
+		return nil, err
+	}
+	if s.DualStack() {
+		return nil, apierr.New("CidrLimitExceeded", "The subnet '%s' already has the IPv6 CIDR block %s. Disassociate it first.", s.ID, s.IPv6.CIDR)
+	}
+	v, err := resource.VPCs.Require(c, s.VPC)
+	if err != nil {
+		return nil, err
+	}
+	next := *s
+	if next.IPv6, err = newSubnetBlock(c, v, ptr.Val(in.Ipv6CidrBlock)); err != nil {
+		return nil, err
+	}
+	out := &gen.AssociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, &next, "associating")}
+	return out, store.Subnets.Put(c.Tx, &next)
+}
+
+// FindSubnetBlock returns the caller's subnet that has an IPv6 CIDR block association, or nil.
+func FindSubnetBlock(c *action.Call, association string) *model.Subnet {
+	for s := range resource.OwnedRows(store.Subnets)(c) {
+		if s.DualStack() && s.IPv6.ID == association {
+			return s
+		}
+	}
+	return nil
+}
+
+// disassociateSubnetBlock removes a subnet's IPv6 block, with the attributes and reservations that depend on the block.
+func disassociateSubnetBlock(c *action.Call, in *gen.DisassociateSubnetCidrBlockRequest) (*gen.DisassociateSubnetCidrBlockResult, error) {
+	s := FindSubnetBlock(c, *in.AssociationId)
+	if s == nil {
+		return nil, apierr.New("InvalidSubnetCidrBlockAssociationID.NotFound",
+			"The subnet CIDR block with association ID %s does not exist", apierr.Clip(*in.AssociationId))
+	}
+	if user := ipv6UserOf(c, s); user != "" {
+		return nil, apierr.New("InvalidCidrBlock.InUse", "The IPv6 CIDR block %s of subnet %s is in use by %s.", s.IPv6.CIDR, s.ID, user)
+	}
+	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
+		if !x.CIDR.Addr().Is6() {
+			continue
+		}
+		if err := store.CIDRReservations.Delete(c.Tx, x.ID); err != nil {
+			return nil, err
+		}
+	}
+	next := *s
+	next.IPv6, next.AssignIPv6, next.AAAARecord, next.DNS64 = model.IPv6Block{}, false, false, false
+	out := &gen.DisassociateSubnetCidrBlockResult{SubnetId: &s.ID, Ipv6CidrBlockAssociation: toSubnetBlock(c, s, "disassociating")}
+	return out, store.Subnets.Put(c.Tx, &next)
+}
+
+// ipv6UserOf names an interface or a load balancer that needs a subnet's IPv6 block, or returns "".
+func ipv6UserOf(r store.Reader, s *model.Subnet) string {
+	for i := range store.Interfaces.By(r, "subnet", s.ID) {
+		if i.HasIPv6() {
+			return i.ID
+		}
+	}
+	for b := range store.LoadBalancers.By(r, "vpc", s.VPC) { // its node may not exist yet
+		if b.DualStack && slices.ContainsFunc(b.Subnets, func(at model.BalancerSubnet) bool { return at.Subnet == s.ID }) {
+			return "the load balancer " + b.Name
+		}
+	}
+	return ""
+}
+
+func toSubnetBlock(r store.Reader, s *model.Subnet, state string) *gen.SubnetIpv6CidrBlockAssociation {
+	out := &gen.SubnetIpv6CidrBlockAssociation{
+		AssociationId: &s.IPv6.ID, Ipv6CidrBlock: prefixText(s.IPv6.CIDR), Ipv6CidrBlockState: &gen.SubnetCidrBlockState{State: &state},
+	}
+	for _, b := range ptr.Val(store.VPCs.Get(r, s.VPC)).IPv6Blocks {
+		if encloses(b.CIDR, s.IPv6.CIDR) {
+			out.Ipv6AddressAttribute, out.IpSource = ipv6Origin(b)
+		}
+	}
+	return out
+}
+
+func toSubnetBlocks(s subnetRow) []*gen.SubnetIpv6CidrBlockAssociation {
+	if !s.Row.DualStack() {
+		return []*gen.SubnetIpv6CidrBlockAssociation{}
+	}
+	return []*gen.SubnetIpv6CidrBlockAssociation{toSubnetBlock(s.Reader, s.Row, "associated")}
+}
+
+// subnetIPv6Block makes a filter over a subnet's IPv6 block.
+func subnetIPv6Block(of func(model.IPv6Block) string) func(subnetRow) []string {
+	return func(s subnetRow) []string {
+		if !s.Row.DualStack() {
+			return nil
+		}
+		return []string{of(s.Row.IPv6)}
+	}
+}
+
+// parseReservedBlock reads the range of a subnet CIDR reservation, which can be of either family.
+func parseReservedBlock(s string) (netip.Prefix, error) {
+	if p, err := parseIPv6CIDR(s); err == nil {
+		return p, nil
+	}
+	return parseBlock("cidr", s)
+}
+
+// checkIPv6Reservation checks a new IPv6 reservation of a subnet.
+func (a *API) checkIPv6Reservation(c *action.Call, s *model.Subnet, block netip.Prefix, kind string) error {
+	switch {
+	case !s.DualStack():
+		return NoIPv6Block("An IPv6 CIDR", s.ID)
+	case !encloses(s.IPv6.CIDR, block):
+		return apierr.New("InvalidParameterValue", "The CIDR %s is not within the subnet's CIDR %s.", block, s.IPv6.CIDR)
+	case kind == "prefix" && block.Bits() > model.IPv6PrefixBits:
+		return apierr.New("InvalidParameterValue", "The CIDR %s is too small for a prefix reservation. Use a /%d or larger.", block, model.IPv6PrefixBits)
+	}
+	return a.cloud.CheckQuota(c, quotaIPv6Reservations, ipv6Reservations(c, s), 1)
+}
+
+func ipv6Reservations(r store.Reader, s *model.Subnet) int {
+	return resource.Count(store.CIDRReservations.By(r, "subnet", s.ID), func(x *model.CIDRReservation) bool { return x.CIDR.Addr().Is6() })
+}
