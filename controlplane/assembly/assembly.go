@@ -5,6 +5,7 @@ package assembly
 import (
 	"context"
 	"log/slog"
+	"net/netip"
 	"sync"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
+	"github.com/micacloud/mica/controlplane/compute/healthcheck"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -36,6 +38,8 @@ type Config struct {
 	Callers   server.Authenticator
 	// Targets are where events may go.
 	Targets *eventbus.Targets
+	// HealthCheckReach is healthcheck.Checker.Reach.
+	HealthCheckReach []netip.Prefix
 	// Ensure makes what every account is to have.
 	Ensure func(tx *store.Tx) error
 }
@@ -85,6 +89,7 @@ func New(c Config) (*Server, error) {
 	}
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
 	loops.Services = append(append(loops.Services, cpumodel.Loop()), rebalancer.Loops()...)
+	loops.Services = append(loops.Services, (&healthcheck.Checker{Reach: c.HealthCheckReach}).Loop())
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}
 	return s, nil

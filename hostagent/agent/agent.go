@@ -353,6 +353,7 @@ func (a *Agent) wake(keys []string) {
 			a.transfers.loop.Hint(key)
 		case "template":
 			a.templates.loop.Hint(id)
+		case "record": // the resolvers read it from the set
 		case "lan":
 			a.status.hint()
 		case "nic", "remote":

@@ -211,7 +211,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
 	addTopology(hello, c.Topology)
-	hello.Features = append(hello.Features, "cpu-model", "load")
+	hello.Features = append(hello.Features, "cpu-model", "hosted-zones", "load")
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
 	}

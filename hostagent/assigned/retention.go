@@ -44,6 +44,7 @@ func provide(next, had map[string]*agentpb.Item) {
 			need[key] = true
 		}
 	}
+	needRecords(need, vpcs, next, had)
 	for key := range need {
 		if next[key] == nil && had[key] != nil {
 			next[key] = kept(had[key])

@@ -54,6 +54,7 @@ type Set struct {
 	flat    bool // the servers send interfaces one by one
 	keeps   bool // something is kept
 	renamed renamed
+	records records
 	// history is what the servers knew when they sent the newest update, nil if none said so.
 	history *agentpb.History
 	found   *Index // nil: nobody has asked since a boot was another
@@ -128,10 +129,14 @@ func (a *Set) load() error {
 // hold makes items the set; the caller holds mu, or is alone.
 func (a *Set) hold(all map[string]*agentpb.Item) {
 	a.items, a.nics, a.flat, a.keeps = map[string]*agentpb.Item{}, map[string]*agentpb.Item{}, false, false
+	a.records = records{}
 	for key, item := range all {
-		if isNIC(key) {
+		switch {
+		case isRecord(key):
+			a.records.set(key, item)
+		case isNIC(key):
 			a.nics[key] = item
-		} else {
+		default:
 			a.items[key] = item
 		}
 		a.flat, a.keeps = a.flat || item.GetVpc().GetFlat(), a.keeps || item.Kept
@@ -146,6 +151,7 @@ func (a *Set) All() map[string]*agentpb.Item {
 	defer a.mu.RUnlock()
 	out := maps.Clone(a.items)
 	maps.Copy(out, a.nics)
+	maps.Copy(out, a.records.items)
 	return out
 }
 
@@ -160,7 +166,7 @@ func (a *Set) Close() {
 func (a *Set) Item(key string) *agentpb.Item {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
-	return cmp.Or(a.items[key], a.nics[key])
+	return cmp.Or(a.items[key], a.nics[key], a.records.items[key])
 }
 
 // Apply takes an update and returns the keys that differ now. The new set is on disk
@@ -215,9 +221,14 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 	defer a.mu.Unlock()
 	next, copied, boots := a.items, a.opts.InPlace, false
 	set := func(key string, item *agentpb.Item) {
-		had := cmp.Or(next[key], a.nics[key])
+		had := cmp.Or(next[key], a.nics[key], a.records.items[key])
 		if had == nil && item == nil || item != nil && proto.Equal(had, item) {
 			return // the same pointer as long as nothing changes
+		}
+		changed = append(changed, key)
+		if isRecord(key) {
+			a.records.set(key, item)
+			return
 		}
 		in := a.nics
 		if isNIC(key) {
@@ -234,7 +245,6 @@ func (a *Set) advance(u *agentpb.Update) (changed []string, ok bool, err error) 
 		} else {
 			in[key] = item
 		}
-		changed = append(changed, key)
 	}
 	for _, item := range u.Put {
 		set(item.Key, item)

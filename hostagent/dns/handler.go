@@ -22,6 +22,7 @@ type handler struct {
 	zones    *zones
 	vpc      func() *agentpb.VPC // as it is now
 	names    news
+	records  Records // nil if the host has no hosted zones
 	cache    *cache
 	upstream *upstream
 	limits   limits
@@ -40,7 +41,7 @@ func (h *handler) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	}
 	h.zones.set(h.vpc(), h.names)
 	m := h.answer(r, from)
-	h.zones.preferZone(m, sender(w.RemoteAddr()))
+	h.preferZone(m, sender(w.RemoteAddr()))
 	size := dns.MaxMsgSize
 	if _, ok := w.RemoteAddr().(*net.UDPAddr); ok {
 		size = dns.MinMsgSize
@@ -69,9 +70,8 @@ func (h *handler) answer(r *dns.Msg, asker string) *dns.Msg {
 	case r.Question[0].Qclass != dns.ClassINET,
 		r.Question[0].Qtype == dns.TypeAXFR, r.Question[0].Qtype == dns.TypeIXFR:
 		m.Rcode = dns.RcodeRefused
-	case h.zones.answer(r.Question[0], m):
 	default:
-		h.forward(r, m, asker)
+		h.resolve(r, m, asker)
 	}
 	if opt != nil {
 		m.SetEdns0(udpSize, opt.Do())

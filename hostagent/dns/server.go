@@ -52,6 +52,8 @@ type VPCs interface {
 // Config is what a Server needs from its agent.
 type Config struct {
 	VPCs VPCs
+	// Records has the contents of the VPCs' hosted zones. May be nil.
+	Records Records
 	// InNamespace runs fn on a thread inside the VPC's network namespace; sockets
 	// made by fn stay there.
 	InNamespace func(vpcID string, fn func() error) error
@@ -96,7 +98,7 @@ func (s *Server) Serve(ctx context.Context, vpcID string) error {
 		names: func(since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
 			return s.cfg.VPCs.Names(vpcID, since)
 		}, interfaceAt: func(a netip.Addr) string { return s.cfg.VPCs.InterfaceAt(vpcID, a) },
-		cache: newCache(), upstream: s.upstream, answered: s.cfg.Answered, ctx: ctx,
+		cache: newCache(), upstream: s.upstream, answered: s.cfg.Answered, records: s.cfg.Records, ctx: ctx,
 	}
 	ticker := time.NewTicker(refreshEvery)
 	defer ticker.Stop()

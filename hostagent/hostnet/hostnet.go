@@ -86,7 +86,7 @@ func New(cfg Config) (*Network, error) {
 	})
 	n.ntp = ntp.New(ntp.Config{InNamespace: n.kernel.InNamespace, Answered: counted.NTP, Log: cfg.Log})
 	n.api = api.New(api.Config{Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Log: cfg.Log})
-	n.dns = dns.New(dns.Config{VPCs: names{guests{cfg.Set}}, Resolvers: cfg.Resolvers, InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log})
+	n.dns = dns.New(dns.Config{VPCs: names{guests{cfg.Set}}, Records: cfg.Set.Records, Resolvers: cfg.Resolvers, InNamespace: n.kernel.InNamespace, Answered: counted.DNS, Log: cfg.Log})
 	return n, nil
 }
 

@@ -32,6 +32,7 @@ type Config struct {
 	Listen     string `flag:"listen"`
 	ListenHTTP string `flag:"listen-http"`
 	ListenDNS  string `flag:"listen-dns"`
+	DNSDomain  string `flag:"dns-domain"`
 	// ListenMetrics is for an agent by itself, which has no API.
 	ListenMetrics string `flag:"listen-metrics"`
 	// SerialListen is where SSH reaches serial consoles.
@@ -95,6 +96,8 @@ type Config struct {
 	Catalog     string   `flag:"catalog"`
 
 	IssuerReach []string `flag:"issuer-reach"`
+
+	HealthCheckReach []string `flag:"health-check-reach"`
 
 	GuestReach []string `flag:"guest-reach"`
 	Resolvers  []string `flag:"guest-resolvers"`
@@ -162,6 +165,8 @@ type Config struct {
 	imageBuckets  map[string]string
 	imageReach    []netip.Prefix
 	issuerReach   []netip.Prefix
+
+	healthCheckReach []netip.Prefix
 	// serverOnly and hostOnly say that only the one is in this process.
 	serverOnly, hostOnly bool
 }

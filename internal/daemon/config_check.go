@@ -154,6 +154,9 @@ func (c *Config) checkAPI() (err error) {
 		}
 		return c.blame("root-access-key", err)
 	}
+	if err := c.checkNames(); err != nil {
+		return err
+	}
 	if c.mailer, err = c.newMailer(); err != nil {
 		return err
 	}

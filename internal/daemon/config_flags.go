@@ -63,7 +63,10 @@ func apiFlags(f *pflag.FlagSet) {
 	f.String("root-secret-key", "", "secret `key` for --root-access-key, or @FILE to read it from a file; "+
 		"prefer @FILE, because other users can see command lines")
 	f.String("listen", "127.0.0.1:8443", "`HOST:PORT` on which to serve the API and the web console over HTTPS; empty disables HTTPS")
-	f.String("listen-dns", "", "UDP `HOST:PORT` on which to answer DNS queries for load balancer names, such as :5353; empty disables it")
+	f.String("listen-dns", "", "`HOST:PORT` on which to answer DNS queries, over UDP and TCP, for public hosted zones and the names of "+
+		"instances and load balancers, such as :5353; empty disables it")
+	f.String("dns-domain", "", "`domain` that replaces amazonaws.com in the public names of instances and load balancers, such as "+
+		"cloud.home.arpa; set it on every server; earlier names keep resolving")
 	f.String("listen-http", "127.0.0.1:8080", "`HOST:PORT` on which to serve the API over unencrypted HTTP; "+
 		"keep it on 127.0.0.1; empty disables HTTP")
 	f.String("serial-console-listen", "", "`HOST:PORT` on which to serve instances' serial consoles over SSH, such as :8022; empty disables it")
@@ -104,6 +107,8 @@ func apiFlags(f *pflag.FlagSet) {
 		"PLACE is a directory that all hosts share or s3://BUCKET/PREFIX?endpoint=https://HOST")
 	f.String("catalog", "", "YAML `file` that extends or replaces the image catalog (default: /etc/mica/images.yaml if it exists)")
 	f.StringSlice("image-reach", nil, "IP addresses and CIDR `networks` that accounts may import images from, in addition to the internet")
+	f.StringSlice("health-check-reach", nil, "IP addresses and CIDR `networks` that Route 53 health checks may connect to, in addition to "+
+		"the internet and the account's own public addresses")
 	f.StringSlice("issuer-reach", nil, "IP addresses and CIDR `networks` in which accounts' OpenID Connect issuers may be, in "+
 		"addition to the internet")
 	f.String("metadata-tokens", "optional", "default metadata service `mode` of new instances: optional (IMDSv1 and IMDSv2) or required (IMDSv2 "+

@@ -34,7 +34,7 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		}
 		for name, all := range map[string][]string{
 			"audit": c.Audit, "image-bucket": c.ImageBucket,
-			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach,
+			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach, "health-check-reach": c.HealthCheckReach,
 		} {
 			if len(all) > 0 && !slices.Equal(all, usualAudit) {
 				out[name] = all
@@ -42,6 +42,9 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		}
 		if c.AuditKeep != usualAuditKeep {
 			out["audit-keep"] = c.AuditKeep.String()
+		}
+		if c.DNSDomain != "" {
+			out["dns-domain"] = c.DNSDomain
 		}
 		if c.Trails != "" {
 			out["trails"] = c.Trails

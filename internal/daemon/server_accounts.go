@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/envelope"
+	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -19,6 +20,9 @@ func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
 		return err
 	}
 	if err := envelope.Maintain(tx, s.keys); err != nil {
+		return err
+	}
+	if err := nameserver.SetDomain(tx, s.cfg.DNSDomain); err != nil {
 		return err
 	}
 	for a := range store.Accounts.List(tx) {

@@ -145,7 +145,8 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	}
 	parts, err := assembly.New(assembly.Config{
 		Node: s.node, Log: s.log, Now: cfg.now, Hosts: s.dispatch, Placement: cfg.policy(), Front: s.frontConfig(), Targets: targets,
-		Callers: server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
+		HealthCheckReach: cfg.healthCheckReach,
+		Callers:          server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
 		Services: services.Config{
 			Env: kit.Env{
 				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil,

@@ -59,6 +59,9 @@ func (a *assigner) because(of source) bool {
 		if h != nil && h.Underlay.IsValid() {
 			a.needs[machines] = true
 		}
+		if h != nil && slices.Contains(h.Features, model.FeatureHostedZones) {
+			a.needs[answersZones] = true
+		}
 		if h != nil && slices.Contains(h.Features, model.FeatureLAN) {
 			a.lans(h)
 		}
@@ -105,7 +108,10 @@ func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) 
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
 	case "vpc":
-		return a.vpc(id), a.peers(id), a.namesFrom(id)
+		item = a.vpc(id)
+		return item, append(a.peers(id), a.addZones(item)...), a.namesFrom(id)
+	case "zone":
+		return nil, nil, nil
 	case "rules", "members":
 		return a.group(id, kind == "rules")
 	case "list":
@@ -291,7 +297,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		for _, c := range v.CIDRs() {
 			meta.VpcCidrs = append(meta.VpcCidrs, c.String())
 		}
-		meta.PublicHostname, meta.VpcIpv6Cidrs = publicNames(v, e)[0], texts(v.IPv6CIDRs())
+		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), texts(v.IPv6CIDRs())
 	}
 	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
 	for _, s := range e.Secondary {

@@ -21,6 +21,7 @@ type sets struct {
 	hosts   map[string]*hostSet
 	shared  map[string]*shared
 	vpcs    map[string]*vpcSet
+	zones   map[string]*zoneSet
 	// unsettled are hosts that may need other shared items now.
 	unsettled map[*hostSet]struct{}
 	lost      bool // what was written is not known: all hosts begin again
@@ -29,7 +30,7 @@ type sets struct {
 func newSets(v store.View) *sets {
 	return &sets{
 		view: v, readers: map[store.Mark]readers{}, unsettled: map[*hostSet]struct{}{},
-		hosts: map[string]*hostSet{}, shared: map[string]*shared{}, vpcs: map[string]*vpcSet{},
+		hosts: map[string]*hostSet{}, shared: map[string]*shared{}, vpcs: map[string]*vpcSet{}, zones: map[string]*zoneSet{},
 	}
 }
 
@@ -178,6 +179,7 @@ func (s *sets) touch(x store.Write) {
 			s.soil(v.nic(id))
 		}
 	}
+	s.touchRecords(x)
 	for m := range x.Marks {
 		r := s.readers[m]
 		for _, c := range r.few {

@@ -23,7 +23,7 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	}
 	a.addAAAA(out[0], n)
 	if v := store.VPCs.Get(a.r, n.VPC); v != nil {
-		for i, public := range publicNames(v, n) {
+		for i, public := range publicNames(v, n) { // in amazonaws.com; resolvers also answer in VPC.cloud_domains
 			out[i].PublicName = public
 		}
 	}

@@ -239,10 +239,13 @@ func (h *hostSet) settle(s *sets) {
 	}
 }
 
-// listen has the host hear of the interfaces of its VPCs, and where they are if others reach it.
+// listen has the host hear of the record sets and interfaces of its VPCs, and where they are if others reach it.
 func (h *hostSet) listen(s *sets) {
 	want := map[*stream]bool{}
 	for _, x := range h.has {
+		if records := s.zoneStream(h, x.name); records != nil {
+			want[records] = true
+		}
 		if len(x.in) == 0 {
 			continue
 		}

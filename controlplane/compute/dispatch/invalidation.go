@@ -99,6 +99,9 @@ func matters(x store.Write) bool {
 	if was, is, ok := store.VPCs.In(x); ok {
 		return !alike(was, is, func(v *model.VPC) { v.Tags = nil })
 	}
+	if was, is, ok := store.HostedZones.In(x); ok { // the serial changes with each record set
+		return !alike(was, is, func(z *model.HostedZone) { z.Serial, z.Comment, z.Tags, z.Authorized = 0, "", nil, nil })
+	}
 	if was, is, ok := store.Subnets.In(x); ok {
 		return !alike(was, is, func(s *model.Subnet) { s.Tags = nil })
 	}

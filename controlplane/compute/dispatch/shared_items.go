@@ -60,6 +60,7 @@ func (x *shared) leave(s *sets, h *hostSet) {
 		delete(s.shared, x.name)
 		s.relate(x, nil)
 		x.use(s, nil)
+		s.forgetZone(x.name)
 	}
 }
 

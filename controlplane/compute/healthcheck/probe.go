@@ -95,6 +95,9 @@ func (c *Checker) connect(ctx context.Context, r store.Reader, check *model.DNSH
 // ownedBy reports whether an address is a public address of one of an account's network interfaces.
 func ownedBy(r store.Reader, address netip.Addr, account string) bool {
 	eni := store.Interfaces.First(r, "public", address.String())
+	if address.Is6() {
+		eni = store.InterfaceWithIPv6(r, address)
+	}
 	return eni != nil && eni.Account == account
 }
 

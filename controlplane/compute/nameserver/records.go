@@ -67,8 +67,13 @@ func Balancer(r store.Reader, name string) *model.LoadBalancer {
 // balancerAddresses returns the addresses at which clients outside its VPC reach a load balancer.
 func balancerAddresses(r store.Reader, b *model.LoadBalancer) (out []netip.Addr) {
 	for _, node := range balancing.NodesInDNS(r, b) {
-		if eni := store.Interfaces.Get(r, node.Interface); eni != nil {
-			out = append(out, cmp.Or(eni.PublicIP, eni.PrivateIP))
+		eni := store.Interfaces.Get(r, node.Interface)
+		if eni == nil {
+			continue
+		}
+		out = append(out, cmp.Or(eni.PublicIP, eni.PrivateIP))
+		if b.DualStack && len(eni.IPv6) > 0 {
+			out = append(out, eni.IPv6[0].IP)
 		}
 	}
 	return out

@@ -88,6 +88,7 @@ type heldAddress struct {
 	private, public netip.Addr
 	primary         bool
 	region          string
+	domain          *model.CloudDomain
 	named           bool            // its VPC has enableDnsHostnames: the public address has a name
 	elastic         model.ElasticIP // the zero row if the public address is none
 }
@@ -104,6 +105,7 @@ func heldAddresses(r store.Reader, i *model.Interface) []heldAddress {
 		if !out[k].public.IsValid() {
 			continue
 		}
+		out[k].domain = store.CloudDomain(r)
 		if e := store.ElasticIPs.First(r, "public", out[k].public.String()); e != nil {
 			out[k].elastic = *e
 		}
@@ -126,7 +128,7 @@ func (x heldAddress) publicName() string {
 	if !x.public.IsValid() || !x.named {
 		return ""
 	}
-	return model.PublicHostname(x.public, x.region)
+	return x.domain.Shown(model.PublicHostname(x.public, x.region))
 }
 
 func (x heldAddress) privateName() string {
