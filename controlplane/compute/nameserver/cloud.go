@@ -32,7 +32,7 @@ func cloudAddresses(r store.Reader, name string) (addresses []netip.Addr, exists
 		return nil, false
 	}
 	if b := store.LoadBalancers.First(r, "dns", strings.TrimPrefix(standard, "dualstack.")); b != nil {
-		return balancerAddresses(r, b), true
+		return balancerAddresses(r, b, false), true
 	}
 	label, _, _ := strings.Cut(strings.TrimPrefix(standard, "ec2-"), ".")
 	address, err := netip.ParseAddr(strings.ReplaceAll(label, "-", "."))

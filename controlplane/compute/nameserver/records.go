@@ -47,7 +47,8 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 		set.Ttl = addressTTL
 		b := Balancer(r, row.Alias.Target())
 		if b != nil {
-			set.Data = addressData(balancerAddresses(r, b), uint16(set.Type))
+			z := store.HostedZones.Get(r, row.Zone)
+			set.Data = addressData(balancerAddresses(r, b, z != nil && z.Private), uint16(set.Type))
 		}
 		if row.Alias.EvaluateHealth && (len(set.Data) == 0 || !balancerHealthy(r, b)) {
 			set.Unhealthy = true
@@ -64,16 +65,19 @@ func Balancer(r store.Reader, name string) *model.LoadBalancer {
 	return store.LoadBalancers.First(r, "dns", store.CloudDomain(r).Standard(strings.TrimSuffix(name, ".")))
 }
 
-// balancerAddresses returns the addresses at which clients outside its VPC reach a load balancer.
-func balancerAddresses(r store.Reader, b *model.LoadBalancer) (out []netip.Addr) {
+// balancerAddresses returns the addresses at which clients outside its VPC reach a load balancer. Clients of a private
+// zone are in the cloud, so they get IPv6 addresses that are not translated into a LAN's prefix.
+func balancerAddresses(r store.Reader, b *model.LoadBalancer, privateZone bool) (out []netip.Addr) {
 	for _, node := range balancing.NodesInDNS(r, b) {
 		eni := store.Interfaces.Get(r, node.Interface)
 		if eni == nil {
 			continue
 		}
 		out = append(out, cmp.Or(eni.PublicIP, eni.PrivateIP))
-		if b.DualStack && len(eni.IPv6) > 0 {
-			out = append(out, eni.IPv6[0].IP)
+		if privateZone {
+			out = append(out, eni.IPv6Addrs()...)
+		} else if a := balancing.OutsideIPv6(r, b, node); a.IsValid() {
+			out = append(out, a)
 		}
 	}
 	return out
