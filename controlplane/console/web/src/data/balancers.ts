@@ -18,12 +18,13 @@ export interface Balancer {
   readonly type: string;
   readonly vpc: string;
   readonly groups: readonly string[];
+  readonly dualStack: boolean;
   readonly node: Node;
 }
 
 const balancerOf = (region: string, node: Node): Balancer => ({
   region, node, arn: node.text("LoadBalancerArn"), name: node.text("LoadBalancerName"), type: node.text("Type"), vpc: node.text("VpcId"),
-  groups: node.list("SecurityGroups").map((g) => g.text()),
+  groups: node.list("SecurityGroups").map((g) => g.text()), dualStack: node.text("IpAddressType") === "dualstack",
 });
 
 const listAll = (region: string, member: string, params: Params): Promise<Node[]> =>
@@ -125,7 +126,9 @@ export async function addListener(b: Balancer, ownGroup: string | undefined, l: 
   work.progress(net.creating(balancing.listener.kind));
   const targetGroup = l.targetGroup || (await createTargetGroup(b, l, work));
   if (ownGroup !== undefined) {
-    for (const protocol of transports(l.protocol)) await allowPort(b.region, ownGroup, { protocol, port: l.port, source: l.source }, work);
+    for (const source of b.dualStack && l.source === "0.0.0.0/0" ? [l.source, "::/0"] : [l.source]) {
+      for (const protocol of transports(l.protocol)) await allowPort(b.region, ownGroup, { protocol, port: l.port, source }, work);
+    }
   }
   await elb(b.region, "CreateListener", {
     LoadBalancerArn: b.arn, Protocol: l.protocol, Port: l.port, "Certificates.member.1.CertificateArn": l.certificate || undefined,
@@ -146,6 +149,7 @@ export interface NewBalancer {
   readonly name: string;
   readonly type: string;
   readonly internal: boolean;
+  readonly dualStack: boolean;
   readonly vpc: string;
   readonly subnets: readonly string[];
 }
@@ -170,6 +174,7 @@ export async function createBalancer(region: string, o: NewBalancer, l: NewListe
   const group = await createSecurityGroup(region, own, work);
   const created = await elb(region, "CreateLoadBalancer", {
     Name: o.name, Type: o.type, Scheme: o.internal ? "internal" : undefined, "Subnets.member": o.subnets, "SecurityGroups.member": [group],
+    IpAddressType: o.dualStack ? "dualstack" : undefined,
   });
   const b = balancerOf(region, created.at("LoadBalancers", "member"));
   work.undo(b.name, () => elb(region, "DeleteLoadBalancer", { LoadBalancerArn: b.arn }));

@@ -28,7 +28,7 @@ export async function allowPort(region: string, group: string, r: PortRule, work
   const p = "IpPermissions.1.";
   const source: Params = r.source.startsWith("sg-")
     ? { [`${p}Groups.1.GroupId`]: r.source, [`${p}Groups.1.Description`]: r.description }
-    : { [`${p}IpRanges.1.CidrIp`]: r.source };
+    : { [r.source.includes(":") ? `${p}Ipv6Ranges.1.CidrIpv6` : `${p}IpRanges.1.CidrIp`]: r.source };
   const params = { GroupId: group, [`${p}IpProtocol`]: r.protocol, [`${p}FromPort`]: r.port, [`${p}ToPort`]: r.port, ...source };
   try {
     const ids = (await ec2(region, "AuthorizeSecurityGroupIngress", params)).list("securityGroupRuleSet").map((x) => x.text("securityGroupRuleId"));

@@ -90,6 +90,7 @@ export const createBalancerForm: Form = {
     vpcField,
     { kind: "several", name: "subnets", label: net.subnet.many, help: w.subnetsHelp, none: net.subnet.none, ...inSelectedVpc("subnet") },
     { kind: "check", name: "internal", label: w.internal },
+    { kind: "check", name: "dualStack", label: w.dualStack, help: `${w.dualStackHelp} ${w.anyoneHelp}` },
     { kind: "select", name: "protocol", label: w.listener.protocol, dependsOn: ["type"], choices: async (v) => protocolsOf(v.text("type")) },
     ...listenerFields((v) => v.region),
     sourceField,
@@ -100,15 +101,24 @@ export const createBalancerForm: Form = {
   run: async (v, work) => {
     const name = v.text("name");
     if (!/^[a-z\d]([a-z\d-]{0,30}[a-z\d])?$/i.test(name)) throw new Error(w.badName(name));
-    const order = { name, type: v.text("type"), internal: v.checked("internal"), vpc: v.text("vpc"), subnets: v.list("subnets") };
+    const order = {
+      name, type: v.text("type"), internal: v.checked("internal"), dualStack: v.checked("dualStack"), vpc: v.text("vpc"), subnets: v.list("subnets"),
+    };
     await createBalancer(v.region, order, await listenerOf(v.region, v, work), work);
   },
 };
 
+export const addressTypeForm = (b: Balancer): Form => ({
+  action: w.editAddressType,
+  text: w.addressTypeHelp,
+  fields: [{ kind: "check", name: "dualStack", label: w.dualStack, help: w.dualStackHelp, initial: b.dualStack }],
+  run: (v) => elb(b.region, "SetIpAddressType", { LoadBalancerArn: b.arn, IpAddressType: v.checked("dualStack") ? "dualstack" : "ipv4" }),
+});
+
 /** The target groups to which a new listener can forward. */
 async function forwardChoices(b: Balancer, protocol: string): Promise<Choice[]> {
   const fits = (g: Node): boolean => g.text("VpcId") === b.vpc && targetProtocol(g.text("Protocol")) === targetProtocol(protocol) &&
-    g.list("LoadBalancerArns").every((a) => a.text() === b.arn);
+    (b.dualStack || g.text("IpAddressType") !== "ipv6") && g.list("LoadBalancerArns").every((a) => a.text() === b.arn);
   return [{ value: "", label: w.listener.newGroup }, ...byLabel((await listTargetGroups(b.region)).filter(fits).map(targetGroupChoice))];
 }
 

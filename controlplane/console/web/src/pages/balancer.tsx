@@ -5,7 +5,7 @@ import { listBalancers, listListeners, listTargetGroups, nameInARN, nodesOf, typ
 import { cloud } from "../data/cloud.ts";
 import { failedWith, labelsOf } from "../data/resources.ts";
 import { quoted } from "../data/tools.ts";
-import { addListenerForm, addTargetsForm, deleteBalancerForm, healthCheckForm, removeListenerForm } from "../forms/balancers.ts";
+import { addListenerForm, addressTypeForm, addTargetsForm, deleteBalancerForm, healthCheckForm, removeListenerForm } from "../forms/balancers.ts";
 import { Frame } from "../frame.tsx";
 import { instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
@@ -81,6 +81,7 @@ function Details({ b }: { b: Balancer }): VNode {
       <dl class="facts details">
         {isPublic && <><dt>{w.publicAddresses}</dt><dd>{addresses("association", "publicIp")}</dd></>}
         <dt>{w.privateAddresses}</dt><dd>{addresses("privateIpAddress")}</dd>
+        {b.dualStack && <><dt>{w.ipv6Addresses}</dt><dd>{addresses("ipv6AddressesSet", "item", "ipv6Address")}</dd></>}
         <dt>{w.dnsName}</dt><dd>{b.node.text("DNSName")}{isPublic && <p class="why">{w.dnsHelp}</p>}</dd>
         <dt>{net.vpc.label}</dt><dd>{label(b.vpc)}</dd>
         <dt>{net.subnet.many}</dt><dd>{b.node.list("AvailabilityZones").map((z) => label(z.text("SubnetId"))).join(", ")}</dd>
@@ -94,7 +95,7 @@ function Details({ b }: { b: Balancer }): VNode {
 const Sections = ({ b }: { b: Balancer }): VNode => (
   <>
     {b.node.text("State", "Reason") !== "" && <p class="why">{b.node.text("State", "Reason")}</p>}
-    <Details b={b} />
+    <Details key={b.dualStack} b={b} />
     <List
       global title={w.listener.title} none={w.listener.none} columns={[["Listener"], ["Default action", "long"]]}
       more={<span class="push row"><FormButton label={w.listener.add} form={() => addListenerForm(b)} /></span>}
@@ -122,7 +123,10 @@ export function BalancerPage({ region, name }: { region: string; name: string })
           <>
             <Status is={b.node.text("State", "Code")} />
             <span class="quiet">{w.kind(b.type, b.node.text("Scheme"), region)}</span>
-            <span class="push row"><FormButton label={net.delete} form={() => deleteBalancerForm(b)} /></span>
+            <span class="push row">
+              <FormButton label={w.editAddressType} form={() => addressTypeForm(b)} />
+              <FormButton label={net.delete} form={() => deleteBalancerForm(b)} />
+            </span>
           </>
         )}
       </div>

@@ -9,6 +9,12 @@ export const balancing = {
   type: "Type",
   types: { application: "Application (HTTP, HTTPS)", network: "Network (TCP, UDP, TLS)" },
   internal: "Internal: reachable only inside the VPC",
+  dualStack: "Dual-stack: also accept IPv6 clients",
+  dualStackHelp: "Each subnet needs an IPv6 CIDR block. UDP listeners are not supported.",
+  anyoneHelp: "The source 0.0.0.0/0 then also allows ::/0.",
+  editAddressType: "Edit IP address type",
+  addressTypeHelp: "The load balancer's security groups must allow its IPv6 clients. This form does not change them.",
+  ipv6Addresses: "IPv6 addresses",
   subnetsHelp: "Select one subnet in each zone, in at least two zones if the region has several. Use public subnets unless the load balancer is internal.",
   privateSubnets: (names: readonly string[]) =>
     `Clients could not reach the load balancer, because ${names.join(", ")} ${names.length === 1 ? "has" : "have"} no route to an internet gateway. ` +
