@@ -85,14 +85,7 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	var staleSets func() error
 	var revoked bool
 	err := netns.In(n.Name, func() error {
-		if err := k.applySysctls(n.Sysctls, n.Name); err != nil {
-			return err
-		}
-		sets, err := k.growSets(n)
-		if err != nil {
-			return err
-		}
-		changed, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
+		sets, changed, err := k.applyFilters(ctx, n)
 		staleSets = func() error { return k.shrinkSets(n, sets) }
 		revoked = changed || sets.shrinks(n) || !known || !slices.Equal(before.Routes, n.Routes)
 		return err
@@ -106,6 +99,11 @@ func (k *Kernel) applyNamespace(ctx context.Context, d plan.Desired, n plan.Name
 	return netns.In(n.Name, func() error {
 		if err := k.applyLinks(n); err != nil {
 			return err
+		}
+		if n.Guard6 != nil {
+			if err := k.applyResponder(n.Name, n.Guard6); err != nil {
+				return err
+			}
 		}
 		if err := staleSets(); err != nil {
 			return err

@@ -8,18 +8,18 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// Flows returns the tracked connections of a VPC that one of the addresses takes part in.
-func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr) (out []conntrack.Carried, err error) {
+// Flows returns the tracked connections of a VPC that one of the addresses or delegated prefixes takes part in.
+func (k *Kernel) Flows(_ context.Context, vpcID string, of []netip.Addr, delegated ...netip.Prefix) (out []conntrack.Carried, err error) {
 	err = k.InNamespace(vpcID, func() (err error) {
-		out, err = conntrack.Export(of)
+		out, err = conntrack.Export(of, delegated...)
 		return err
 	})
 	return out, err
 }
 
 // Carry adds connections of the addresses, which came from another host, to a VPC's connection tracking.
-func (k *Kernel) Carry(_ context.Context, vpcID string, of []netip.Addr, flows []conntrack.Carried) error {
-	return k.InNamespace(vpcID, func() error { return conntrack.Import(of, flows) })
+func (k *Kernel) Carry(_ context.Context, vpcID string, of []netip.Addr, flows []conntrack.Carried, delegated ...netip.Prefix) error {
+	return k.InNamespace(vpcID, func() error { return conntrack.Import(of, flows, delegated...) })
 }
 
 // FlowTable lists the connections of a VPC that have counters.

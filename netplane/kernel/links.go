@@ -198,7 +198,7 @@ func (k *Kernel) applyLink(link netlink.Link, mac net.HardwareAddr, mtu int, nam
 
 func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 	name := link.Attrs().Name
-	addrs, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_V4) })
+	addrs, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(link, netlink.FAMILY_ALL) })
 	if err != nil {
 		return err
 	}
@@ -217,7 +217,11 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 			continue
 		}
 		err := k.do(fmt.Sprintf("add address %s to %s%s", a.Prefix, name, in(n.Name)), func() error {
-			return netlink.AddrAdd(link, &netlink.Addr{IPNet: ipnet(a.Prefix)})
+			addr := &netlink.Addr{IPNet: ipnet(a.Prefix)}
+			if a.Prefix.Addr().Is6() {
+				addr.Flags = unix.IFA_F_NODAD // usable at once, even before the link has a carrier
+			}
+			return netlink.AddrAdd(link, addr)
 		})
 		if err != nil {
 			return err
@@ -237,7 +241,7 @@ func (k *Kernel) applyAddresses(link netlink.Link, n plan.Namespace) error {
 func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace string) error {
 	filter := &netlink.Route{LinkIndex: link.Attrs().Index, Table: unix.RT_TABLE_MAIN}
 	routes, err := nlmsg.Retry(func() ([]netlink.Route, error) {
-		return netlink.RouteListFiltered(netlink.FAMILY_V4, filter, netlink.RT_FILTER_OIF|netlink.RT_FILTER_TABLE)
+		return netlink.RouteListFiltered(netlink.FAMILY_ALL, filter, netlink.RT_FILTER_OIF|netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
 		return err
@@ -245,7 +249,7 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 	name := link.Attrs().Name
 	have := map[string]bool{}
 	for _, r := range routes {
-		if r.Protocol == unix.RTPROT_KERNEL {
+		if !ours(r) {
 			continue
 		}
 		as := routeOf(r, name)
@@ -269,33 +273,33 @@ func (k *Kernel) applyRoutes(link netlink.Link, want []plan.Route, namespace str
 }
 
 func routeOf(r netlink.Route, link string) plan.Route {
-	out := plan.Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Link: link}
+	out := plan.Route{To: plan.IPv4.Everywhere(), Link: link, Via: addrOf(r.Gw), Source: addrOf(r.Src)}
+	if r.Family == unix.AF_INET6 {
+		out.To = plan.IPv6.Everywhere()
+	}
 	if r.Dst != nil {
 		out.To = prefixOf(r.Dst)
-	}
-	if gw, ok := netip.AddrFromSlice(r.Gw.To4()); ok {
-		out.Via = gw
-	}
-	if src, ok := netip.AddrFromSlice(r.Src.To4()); ok {
-		out.Source = src
 	}
 	if r.Table != unix.RT_TABLE_MAIN {
 		out.Table = r.Table
 	}
-	out.Realm, out.Blackhole = r.Realm, r.Type == unix.RTN_BLACKHOLE
+	out.Realm, out.Blackhole, out.Throw = r.Realm, r.Type == unix.RTN_BLACKHOLE, r.Type == unix.RTN_THROW
+	if out.Blackhole || out.Throw {
+		out.Link = "" // IPv6 lists them on lo
+	}
 	return out
 }
 
 // applyNeighbours makes the permanent entries of link those of want that name it.
 func (k *Kernel) applyNeighbours(link netlink.Link, want []plan.Neighbour, namespace string) error {
 	a := link.Attrs()
-	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_V4) })
+	list, err := nlmsg.Retry(func() ([]netlink.Neigh, error) { return netlink.NeighList(a.Index, netlink.FAMILY_ALL) })
 	if err != nil {
 		return err
 	}
 	have := map[netip.Addr]string{}
 	for _, n := range list {
-		if ip, ok := netip.AddrFromSlice(n.IP.To4()); ok && n.State == netlink.NUD_PERMANENT {
+		if ip := addrOf(n.IP); ip.IsValid() && n.State == netlink.NUD_PERMANENT {
 			have[ip] = n.HardwareAddr.String()
 		}
 	}
@@ -324,7 +328,7 @@ func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace str
 	a := link.Attrs()
 	return k.do(fmt.Sprintf("set neighbour %s = %s on %s%s", n.IP, n.MAC, a.Name, in(namespace)), func() error {
 		return netlink.NeighSet(&netlink.Neigh{
-			LinkIndex: a.Index, Family: netlink.FAMILY_V4, State: netlink.NUD_PERMANENT,
+			LinkIndex: a.Index, Family: addressFamily(plan.FamilyOf(n.IP)), State: netlink.NUD_PERMANENT,
 			IP: n.IP.AsSlice(), HardwareAddr: n.MAC,
 		})
 	})
@@ -333,7 +337,7 @@ func (k *Kernel) setNeighbour(link netlink.Link, n plan.Neighbour, namespace str
 func (k *Kernel) deleteNeighbour(link netlink.Link, ip netip.Addr, namespace string) error {
 	a := link.Attrs()
 	return k.do(fmt.Sprintf("delete neighbour %s on %s%s", ip, a.Name, in(namespace)), func() error {
-		return netlink.NeighDel(&netlink.Neigh{LinkIndex: a.Index, Family: netlink.FAMILY_V4, IP: ip.AsSlice()})
+		return netlink.NeighDel(&netlink.Neigh{LinkIndex: a.Index, Family: addressFamily(plan.FamilyOf(ip)), IP: ip.AsSlice()})
 	})
 }
 
@@ -343,6 +347,11 @@ func ipnet(p netip.Prefix) *net.IPNet {
 
 func prefixOf(n *net.IPNet) netip.Prefix {
 	ones, _ := n.Mask.Size()
-	a, _ := netip.AddrFromSlice(n.IP.To4())
-	return netip.PrefixFrom(a, ones)
+	return netip.PrefixFrom(addrOf(n.IP), ones)
+}
+
+// addrOf converts an address of either family. It returns the invalid address for nil.
+func addrOf(ip net.IP) netip.Addr {
+	a, _ := netip.AddrFromSlice(ip)
+	return a.Unmap()
 }

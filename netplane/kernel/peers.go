@@ -96,14 +96,14 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 		if err != nil {
 			return err
 		}
-		n := plan.Namespace{Name: b.Name, Addresses: []plan.Address{{Link: b.Link.Name, Prefix: b.Address}}, Routes: []plan.Route{b.Route}}
+		n := b.Network()
 		if err := k.applyAddresses(link, n); err != nil {
 			return err
 		}
 		if err := k.applyLink(link, b.Link.MAC, b.Link.MTU, b.Name); err != nil {
 			return err
 		}
-		if err := k.applyNeighbours(link, []plan.Neighbour{b.Router}, b.Name); err != nil {
+		if err := k.applyNeighbours(link, n.Neighbours, b.Name); err != nil {
 			return err
 		}
 		return k.applyRouting(n, map[string]netlink.Link{b.Link.Name: link})

@@ -13,9 +13,18 @@ import (
 )
 
 // ruleOf is a rule of a chain that users' rules make.
-type ruleOf struct{ table, chain, rule string }
+type ruleOf struct {
+	family             plan.Family
+	table, chain, rule string
+}
 
-func (r ruleOf) String() string { return fmt.Sprintf("-t %s -A %s %s", r.table, r.chain, r.rule) }
+func (r ruleOf) String() string {
+	s := fmt.Sprintf("-t %s -A %s %s", r.table, r.chain, r.rule)
+	if r.family == plan.IPv6 {
+		s += " (IPv6)"
+	}
+	return s
+}
 
 // tryAgain is after how many applications a rule that the kernel refused is tried again:
 // what it lacked may be there by then.
@@ -50,7 +59,7 @@ func (s *tableState) remember(tables []plan.Table) {
 		s.refused = nil
 	}
 	maps.DeleteFunc(s.refused, func(r ruleOf, _ bool) bool {
-		return !slices.ContainsFunc(chainsOf(tables, r.table), func(c plan.Chain) bool { return c.Name == r.chain && slices.Contains(c.Rules, r.rule) })
+		return !slices.ContainsFunc(chainsOf(tables, r.family, r.table), func(c plan.Chain) bool { return c.Name == r.chain && slices.Contains(c.Rules, r.rule) })
 	})
 }
 
@@ -69,14 +78,14 @@ func (s *tableState) accepted(tables []plan.Table) []plan.Table {
 	for n, t := range out {
 		out[n].Chains = slices.Clone(t.Chains)
 		for m, c := range out[n].Chains {
-			out[n].Chains[m].Rules = s.acceptedOf(t.Name, c)
+			out[n].Chains[m].Rules = s.acceptedOf(t, c)
 		}
 	}
 	return out
 }
 
-func (s *tableState) acceptedOf(table string, c plan.Chain) []string {
-	refused := func(rule string) bool { return s.refused[ruleOf{table, c.Name, rule}] }
+func (s *tableState) acceptedOf(t plan.Table, c plan.Chain) []string {
+	refused := func(rule string) bool { return s.refused[ruleOf{t.Family, t.Name, c.Name, rule}] }
 	if strings.HasPrefix(c.Name, "acl-") {
 		if at := slices.IndexFunc(c.Rules, refused); at >= 0 {
 			return append(c.Rules[:at:at], "-j DROP")
@@ -93,11 +102,11 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 	for _, t := range tables {
 		var rules []ruleOf
 		for _, c := range t.Chains {
-			if !ofUsers(c.Name) || s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) }) {
+			if !ofUsers(c.Name) || s.ip != nil && slices.ContainsFunc(chainsOf(s.ip, t.Family, t.Name), func(o plan.Chain) bool { return o.Name == c.Name && slices.Equal(o.Rules, c.Rules) }) {
 				continue // one that is there is no reason
 			}
 			for _, r := range c.Rules {
-				if of := (ruleOf{t.Name, c.Name, r}); !s.refused[of] {
+				if of := (ruleOf{t.Family, t.Name, c.Name, r}); !s.refused[of] {
 					rules = append(rules, of)
 				}
 			}
@@ -105,7 +114,7 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 		if len(rules) == 0 {
 			continue
 		}
-		if err := k.try(ctx, t.Name, nil); err != nil {
+		if err := k.try(ctx, t.Family, t.Name, nil); err != nil {
 			return found, fmt.Errorf("test rules%s: %w", in(namespace), err)
 		}
 		bad, err := k.bad(ctx, rules)
@@ -119,15 +128,15 @@ func (k *Kernel) findRefused(ctx context.Context, s *tableState, namespace strin
 			s.refused[r], s.patience, found = true, tryAgain, true
 			k.log.Error("skipping a rule that the kernel rejected", "namespace", namespace, "rule", r.String())
 		}
-		if _, err := k.run(ctx, fmt.Sprintf("*%s\n-F %s\n-X %s\nCOMMIT\n", t.Name, tryChain, tryChain), "iptables-restore", k.restoreArgs()...); err != nil {
+		if _, err := k.run(ctx, fmt.Sprintf("*%s\n-F %s\n-X %s\nCOMMIT\n", t.Name, tryChain, tryChain), t.Family.Program()+"-restore", k.restoreArgs()...); err != nil {
 			return found, err
 		}
 	}
 	return found, nil
 }
 
-func chainsOf(tables []plan.Table, name string) []plan.Chain {
-	if i := slices.IndexFunc(tables, func(t plan.Table) bool { return t.Name == name }); i >= 0 {
+func chainsOf(tables []plan.Table, f plan.Family, name string) []plan.Chain {
+	if i := slices.IndexFunc(tables, func(t plan.Table) bool { return t.Family == f && t.Name == name }); i >= 0 {
 		return tables[i].Chains
 	}
 	return nil
@@ -135,7 +144,7 @@ func chainsOf(tables []plan.Table, name string) []plan.Chain {
 
 // bad are those of some rules that the kernel does not take, found by halves.
 func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
-	switch err := k.try(ctx, rules[0].table, rules); {
+	switch err := k.try(ctx, rules[0].family, rules[0].table, rules); {
 	case err == nil:
 		return nil, nil
 	case ctx.Err() != nil || !errors.As(err, new(*exec.ExitError)):
@@ -152,7 +161,7 @@ func (k *Kernel) bad(ctx context.Context, rules []ruleOf) ([]ruleOf, error) {
 }
 
 // try writes rules into a chain that nothing leads to, without where they lead themselves.
-func (k *Kernel) try(ctx context.Context, table string, rules []ruleOf) error {
+func (k *Kernel) try(ctx context.Context, f plan.Family, table string, rules []ruleOf) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "*%s\n:%s - [0:0]\n", table, tryChain)
 	for _, r := range rules {
@@ -165,7 +174,7 @@ func (k *Kernel) try(ctx context.Context, table string, rules []ruleOf) error {
 		fmt.Fprintf(&b, "-A %s %s -j RETURN\n", tryChain, match)
 	}
 	b.WriteString("COMMIT\n")
-	_, err := k.run(ctx, b.String(), "iptables-restore", k.restoreArgs()...)
+	_, err := k.run(ctx, b.String(), f.Program()+"-restore", k.restoreArgs()...)
 	return err
 }
 

@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"errors"
-	"fmt"
 	"net/netip"
 	"slices"
 
@@ -26,7 +25,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 		names[l.Attrs().Index] = name
 	}
 	list, err := nlmsg.Retry(func() ([]netlink.Route, error) {
-		return netlink.RouteListFiltered(netlink.FAMILY_V4, &netlink.Route{Table: unix.RT_TABLE_UNSPEC}, netlink.RT_FILTER_TABLE)
+		return netlink.RouteListFiltered(netlink.FAMILY_ALL, &netlink.Route{Table: unix.RT_TABLE_UNSPEC}, netlink.RT_FILTER_TABLE)
 	})
 	if err != nil {
 		return err
@@ -43,7 +42,7 @@ func (k *Kernel) applyRouting(n plan.Namespace, links map[string]netlink.Link) e
 	}
 	for _, r := range n.Routes {
 		link := links[r.Link]
-		if link == nil {
+		if link == nil && !r.Throw {
 			r = plan.Route{To: r.To, Table: r.Table, Blackhole: true}
 		}
 		wanted[place{r.To, r.Table}] = true
@@ -73,8 +72,10 @@ func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) err
 
 // ours says that a route is none that the kernel makes with an address.
 func ours(r netlink.Route) bool {
-	return r.Protocol != unix.RTPROT_KERNEL && r.Table != unix.RT_TABLE_LOCAL
+	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Table != unix.RT_TABLE_LOCAL
 }
+
+func isIP(family int) bool { return family == unix.AF_INET || family == unix.AF_INET6 }
 
 func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 	out := &netlink.Route{Dst: ipnet(r.To), Table: r.Table, Realm: r.Realm}
@@ -83,6 +84,10 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 	}
 	if r.Blackhole {
 		out.Type = unix.RTN_BLACKHOLE
+		return out
+	}
+	if r.Throw {
+		out.Type = unix.RTN_THROW
 		return out
 	}
 	out.LinkIndex = link.Attrs().Index
@@ -99,21 +104,24 @@ func kernelRoute(r plan.Route, link netlink.Link) *netlink.Route {
 
 // applyPolicies makes the rules that have a bridge's packets routed by its subnet's table.
 func (k *Kernel) applyPolicies(n plan.Namespace) error {
-	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
+	list, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_ALL) })
 	if err != nil {
 		return err
 	}
 	have := map[plan.RoutingRule]bool{}
 	for _, r := range list {
-		if r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
+		if !isIP(r.Family) || r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
 			continue
 		}
 		p := plan.RoutingRule{Link: r.IifName, Table: r.Table}
+		if r.Family == unix.AF_INET6 {
+			p.Family = plan.IPv6
+		}
 		if r.Priority == policyPriority && !have[p] && slices.Contains(n.RoutingRules, p) {
 			have[p] = true
 			continue
 		}
-		err := k.do(fmt.Sprintf("delete rule iif %s lookup %d%s", p.Link, p.Table, in(n.Name)), func() error { return netlink.RuleDel(&r) })
+		err := k.do("delete "+p.String()+in(n.Name), func() error { return netlink.RuleDel(&r) })
 		if err != nil {
 			return err
 		}
@@ -122,9 +130,9 @@ func (k *Kernel) applyPolicies(n plan.Namespace) error {
 		if have[p] {
 			continue
 		}
-		err := k.do(fmt.Sprintf("add rule iif %s lookup %d%s", p.Link, p.Table, in(n.Name)), func() error {
+		err := k.do("add "+p.String()+in(n.Name), func() error {
 			r := netlink.NewRule()
-			r.Family, r.IifName, r.Table, r.Priority = netlink.FAMILY_V4, p.Link, p.Table, policyPriority
+			r.Family, r.IifName, r.Table, r.Priority = addressFamily(p.Family), p.Link, p.Table, policyPriority
 			return netlink.RuleAdd(r)
 		})
 		if err != nil {

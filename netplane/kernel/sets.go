@@ -20,6 +20,7 @@ type setState map[string]observedSet
 
 type observedSet struct {
 	typ     string
+	ipv6    bool
 	members map[member]string // MAC, or ""
 }
 
@@ -30,7 +31,7 @@ type member struct {
 }
 
 // ownSets keeps the hands off sets that somebody else may have made for debugging.
-var ownSets = regexp.MustCompile(`^(local|public|remote|pairs-[0-9a-f]{11}|(sg|pl)-[0-9a-f]{8,17})$`)
+var ownSets = regexp.MustCompile(`^(local|public|remote|pairs-[0-9a-f]{11}|(sg|pl)-[0-9a-f]{8,17})(-v6)?$`)
 
 func observeSets() (setState, error) {
 	list, err := netlink.IpsetListAll()
@@ -41,20 +42,30 @@ func observeSets() (setState, error) {
 	for _, r := range list { // a large set comes in several parts
 		s, ok := out[r.SetName]
 		if !ok {
-			s = observedSet{r.TypeName, map[member]string{}}
+			s = observedSet{r.TypeName, r.Family == unix.AF_INET6, map[member]string{}}
 			out[r.SetName] = s
 		}
 		for _, e := range r.Entries {
-			if a, ok := netip.AddrFromSlice(e.IP.To4()); ok {
+			if a, ok := netip.AddrFromSlice(e.IP); ok {
 				m := member{ip: a}
 				if r.TypeName == plan.SetHashNet {
-					m.bits = int(e.CIDR)
+					m.bits = int(e.CIDR) % 128 // as in plan.Member
 				}
 				s.members[m] = e.MAC.String()
 			}
 		}
 	}
 	return out, nil
+}
+
+// hasIPv6 reports whether any of our sets is for IPv6.
+func (state setState) hasIPv6() bool {
+	for name, s := range state {
+		if s.ipv6 && ownSets.MatchString(name) {
+			return true
+		}
+	}
+	return false
 }
 
 // growSets creates missing sets and adds missing members. Nothing is taken away yet:
@@ -66,7 +77,7 @@ func (k *Kernel) growSets(n plan.Namespace) (setState, error) {
 	}
 	for _, s := range n.Sets {
 		have, ok := state[s.Name]
-		if ok && have.typ != s.Type { // somebody else's: no rule of ours can have named it
+		if ok && (have.typ != s.Type || have.ipv6 != (s.Family == plan.IPv6)) { // somebody else's: no rule of ours can have named it
 			err := k.do(fmt.Sprintf("destroy set %s in %s, a %s", s.Name, n.Name, have.typ), func() error { return netlink.IpsetDestroy(s.Name) })
 			if err != nil {
 				return nil, fmt.Errorf("set %s is a %s, not a %s: %w", s.Name, have.typ, s.Type, err)
@@ -236,6 +247,9 @@ func entry(m plan.Member) *netlink.IPSetEntry {
 }
 
 func createSet(s plan.Set) error {
+	if s.Family == plan.IPv6 {
+		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: unix.AF_INET6, MaxElements: 1 << 22})
+	}
 	if s.Type == plan.SetHashNet {
 		return netlink.IpsetCreate(s.Name, s.Type, netlink.IpsetCreateOptions{Family: unix.AF_INET})
 	}

@@ -21,6 +21,7 @@ type tableState struct {
 	generation uint32
 	wanted     bool // some are known
 	ip, bridge []plan.Table
+	ipv6       bool        // ip6tables may have rules, so it is read even if no IPv6 table is wanted
 	jumps      []plan.Jump // of the host's own namespace
 	// printed is how the kernel prints a chain that we wrote, where it differs from
 	// how we write it (a protocol's name for its number): by program, table and chain.
@@ -118,7 +119,7 @@ func (k *Kernel) untouched(s *tableState) bool {
 
 func sameTables(a, b []plan.Table) bool {
 	return slices.EqualFunc(a, b, func(a, b plan.Table) bool {
-		return a.Name == b.Name && slices.EqualFunc(a.Chains, b.Chains, func(a, b plan.Chain) bool {
+		return a.Name == b.Name && a.Family == b.Family && slices.EqualFunc(a.Chains, b.Chains, func(a, b plan.Chain) bool {
 			return a.Name == b.Name && a.Policy == b.Policy && slices.Equal(a.Rules, b.Rules)
 		})
 	})
@@ -139,15 +140,16 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 		wrote = true // and so did somebody else
 	}
 	s.wanted = false
-	changedIP, err := k.restore(ctx, s, "iptables", namespace, ip)
-	if err != nil {
-		return false, err
+	changed := false
+	for _, p := range s.programs(ip, bridge) {
+		differed, err := k.restore(ctx, s, p.name, namespace, p.tables)
+		if err != nil {
+			return false, err
+		}
+		changed = changed || differed
 	}
-	changedBridge, err := k.restore(ctx, s, "ebtables", namespace, bridge)
-	if err != nil {
-		return false, err
-	}
-	if changedIP || changedBridge {
+	var err error
+	if changed {
 		// Look again the next time: between our write and now somebody may have written.
 		if _, err := k.verify(ctx, s, namespace, ip, bridge); err != nil {
 			return false, err
@@ -156,37 +158,44 @@ func (k *Kernel) writeTables(ctx context.Context, namespace string, ip, bridge [
 		return false, err
 	}
 	s.ip, s.bridge, s.wanted = ip, bridge, true
-	return wrote || changedIP || changedBridge, nil
+	s.ipv6 = len(plan.IPv6.Tables(ip)) > 0
+	return wrote || changed, nil
+}
+
+// program is iptables, ip6tables or ebtables, with its desired tables.
+type program struct {
+	name   string
+	tables []plan.Table
+}
+
+// programs returns the programs that a namespace uses, in the order of writing. ebtables lets IPv6 frames in,
+// so ip6tables is filled before it and emptied after it.
+func (s *tableState) programs(ip, bridge []plan.Table) []program {
+	four, six := program{plan.IPv4.Program(), plan.IPv4.Tables(ip)}, program{plan.IPv6.Program(), plan.IPv6.Tables(ip)}
+	frames := program{"ebtables", bridge}
+	switch {
+	case len(six.tables) > 0:
+		s.ipv6 = true
+		return []program{four, six, frames}
+	case s.ipv6:
+		return []program{four, frames, six}
+	}
+	return []program{four, frames}
 }
 
 // change writes the chains that differ from those that are known to be there, without
 // reading any. It says whether all is known again: nf_tables counts a generation for each
 // table written, so more of them than that are somebody else's.
 func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip []plan.Table) (known bool, err error) {
-	read := chainsAsRead{}
-	for _, t := range s.ip {
-		read[t.Name] = asRead(t)
-	}
-	input, names, tables := restoreInput(s, "iptables", ip, read)
-	if len(names) == 0 {
-		s.ip = ip
-		return true, nil
-	}
 	s.wanted = false
-	done, err := k.rewriteTranslations(names, ip, namespace)
-	if err != nil {
-		return false, err
-	}
-	if done {
-		tables = 1
-	} else {
-		err = k.do(fmt.Sprintf("iptables-restore %s%s", strings.Join(names, ", "), in(namespace)), func() error {
-			_, err := k.run(ctx, input, "iptables-restore", k.restoreArgs()...)
-			return err
-		})
+	s.ipv6 = s.ipv6 || len(plan.IPv6.Tables(ip)) > 0
+	tables := 0
+	for _, f := range []plan.Family{plan.IPv4, plan.IPv6} {
+		n, err := k.changeFamily(ctx, s, namespace, f, f.Tables(ip))
 		if err != nil {
 			return false, err
 		}
+		tables += n
 	}
 	now, err := generation()
 	if err != nil {
@@ -197,6 +206,27 @@ func (k *Kernel) change(ctx context.Context, s *tableState, namespace string, ip
 		s.ip, s.generation, s.wanted = ip, now, true
 	}
 	return known, nil
+}
+
+// changeFamily is change for one family. It returns the number of transactions.
+func (k *Kernel) changeFamily(ctx context.Context, s *tableState, namespace string, f plan.Family, want []plan.Table) (int, error) {
+	read := chainsAsRead{}
+	for _, t := range f.Tables(s.ip) {
+		read[t.Name] = asRead(t)
+	}
+	input, names, tables := restoreInput(s, f.Program(), want, read)
+	if len(names) == 0 {
+		return 0, nil
+	}
+	if f == plan.IPv4 {
+		if done, err := k.rewriteTranslations(names, want, namespace); done || err != nil {
+			return 1, err
+		}
+	}
+	return tables, k.do(fmt.Sprintf("%s-restore %s%s", f.Program(), strings.Join(names, ", "), in(namespace)), func() error {
+		_, err := k.run(ctx, input, f.Program()+"-restore", k.restoreArgs()...)
+		return err
+	})
 }
 
 // asRead is a table as it would be read if the kernel printed what we write.
@@ -215,7 +245,7 @@ func (k *Kernel) verify(ctx context.Context, s *tableState, namespace string, ip
 	if s.generation, err = generation(); err != nil && !k.legacy {
 		return nil, err
 	}
-	for program, tables := range map[string][]plan.Table{"iptables": ip, "ebtables": bridge} {
+	for program, tables := range map[string][]plan.Table{"iptables": plan.IPv4.Tables(ip), "ip6tables": plan.IPv6.Tables(ip), "ebtables": bridge} {
 		if len(tables) == 0 {
 			continue
 		}
@@ -333,7 +363,7 @@ func (s *tableState) diff(program string, t plan.Table, have *tableAsRead) (stri
 			if slices.ContainsFunc(t.Chains, func(c plan.Chain) bool { return c.Name == name }) {
 				continue
 			}
-			if have.policy[name] != "-" && program == "iptables" {
+			if have.policy[name] != "-" && program != "ebtables" {
 				if len(have.rules[name]) > 0 { // a built-in chain that we don't use
 					names = append(names, t.Name+"/"+name)
 					fmt.Fprintf(&flush, "-F %s\n", name)

@@ -130,6 +130,7 @@ func amendable(was, n plan.Namespace) bool {
 // lasting is a plan without what amend changes. A field that is new in the plan is in it until amend knows it.
 func lasting(n plan.Namespace) plan.Namespace {
 	n.Sets, n.Tables, n.Bridge, n.Ports, n.Routes, n.VPC = nil, nil, nil, nil, nil, plan.VPC{}
+	n.Guard6 = nil // its bridges change only together with Addresses
 	// Neighbours on links to other namespaces stand for those links.
 	n.Neighbours = only(n.Neighbours, func(nb plan.Neighbour) bool { return nb.Link == plan.GatewayLink || peerLink.MatchString(nb.Link) })
 	n.Tunnels = slices.Clone(n.Tunnels)
@@ -224,6 +225,9 @@ func (k *Kernel) amend(ctx context.Context, was, n plan.Namespace) error {
 // whether sets have lost members.
 func (k *Kernel) amendObjects(ctx context.Context, was, n plan.Namespace) (ruled, dropped bool, err error) {
 	if err := k.addMembers(was, n); err != nil {
+		return false, false, err
+	}
+	if err := k.amendGuard6(was, n); err != nil {
 		return false, false, err
 	}
 	ruled, err = k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
@@ -365,7 +369,7 @@ func (k *Kernel) amendRoutes(was, want []plan.Route, namespace string) error {
 	at := func(r plan.Route) place { return place{r.To, r.Table} }
 	links := linksByName{}
 	of := func(r plan.Route) (*netlink.Route, error) {
-		if r.Blackhole {
+		if r.Blackhole || r.Throw {
 			return kernelRoute(r, nil), nil
 		}
 		link, err := links.get(r.Link)

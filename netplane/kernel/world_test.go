@@ -180,6 +180,7 @@ func (w *world) addGuest(vpc string, i plan.Interface) *guest {
 		// Without checksums a reader of raw packets could not tell right from wrong.
 		must(w.t, netlink.LinkSetUp(eth0))
 		g.setAddress(i.PrivateIP)
+		g.setIPv6()
 	})
 	must(w.t, w.k.MoveTap(w.t.Context(), tap, vpc))
 	// The kernel looks at carriers once a second, and drops what is sent before.
@@ -285,7 +286,7 @@ func (g *guest) listen(port int) {
 	var l net.Listener
 	g.in(func() {
 		var err error
-		l, err = net.Listen("tcp4", fmt.Sprint(":", port))
+		l, err = net.Listen(g.tcp(), fmt.Sprint(":", port))
 		must(g.w.t, err)
 	})
 	echoAll(g.w.t, l)
@@ -333,13 +334,14 @@ func (g *guest) dial(to string) (c net.Conn, err error) {
 // it is given one address only.
 func dialHere(to string) (net.Conn, error) {
 	ap := netip.MustParseAddrPort(to)
-	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
+	domain, peer := sockaddr(ap.Addr(), int(ap.Port()))
+	fd, err := unix.Socket(domain, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
 	}
 	f := os.NewFile(uintptr(fd), to)
 	defer f.Close()
-	err = unix.Connect(fd, &unix.SockaddrInet4{Addr: ap.Addr().As4(), Port: int(ap.Port())})
+	err = unix.Connect(fd, peer)
 	if err != nil && err != unix.EINPROGRESS {
 		return nil, err
 	}

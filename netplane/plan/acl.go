@@ -33,7 +33,8 @@ func (v VPC) acl(s Subnet) (ACL, bool) {
 // Whoever routes the packet judges what leaves its source's subnet, and what enters the
 // destination's if that is here. A packet from a tunnel was routed where it started: then
 // it bears the router's MAC, and what it enters is judged here. One that doesn't comes
-// from a neighbour in the same subnet, and crosses no border.
+// from a neighbour in the same subnet, and crosses no border. IPv6 is routed even within a subnet,
+// so the source address tells whether it crosses a border.
 func (n *nsBuilder) aclChains() []Chain {
 	find := Chain{Name: chainACL}
 	used := map[string]bool{}
@@ -46,13 +47,17 @@ func (n *nsBuilder) aclChains() []Chain {
 		used[a.ID] = true
 		br := BridgeName(s.ID)
 		if n.joined(s) {
-			find.Rules = append(find.Rules, fmt.Sprintf("-o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in", br, TunnelName(s.ID), n.routerMAC(), a.ID))
+			rule := fmt.Sprintf("-o %s -m physdev --physdev-in %s --physdev-is-bridged -m mac --mac-source %s -j %s-in", br, TunnelName(s.ID), n.routerMAC(), a.ID)
+			if n.family == IPv6 {
+				rule = fmt.Sprintf("! -s %s %s", s.CIDR.Masked(), rule)
+			}
+			find.Rules = append(find.Rules, rule)
 		}
 		find.Rules = append(find.Rules, fmt.Sprintf("-i %s -o %s -m physdev ! --physdev-is-bridged -j RETURN", br, br)) // by a router in the same subnet
 		routed = append(routed, fmt.Sprintf("-i %s -j %s-out", br, a.ID))
 		elsewhere := ""
 		if n.tunnelled() {
-			elsewhere = "-m set ! --match-set remote dst "
+			elsewhere = "-m set ! --match-set " + n.family.set(setRemote) + " dst "
 		}
 		routed = append(routed, fmt.Sprintf("-o %s %s-j %s-in", br, elsewhere, a.ID))
 	}
@@ -76,7 +81,7 @@ func (n *nsBuilder) aclChains() []Chain {
 func (n *nsBuilder) aclRules(id string, entries []ACLEntry, ingress bool) []string {
 	var out []string
 	for _, e := range entries {
-		match, err := e.rule().match(ingress)
+		match, err := e.rule().match(n.family, ingress)
 		if err != nil {
 			n.warn("%s: an entry is invalid, so all traffic that earlier entries do not match is denied: %v", id, err)
 			break
@@ -103,6 +108,9 @@ func (a ACL) Allows(ingress bool, peer netip.Addr, f Flow) (allowed bool, entry 
 		entries = a.Ingress
 	}
 	for n, e := range entries {
+		if FamilyOf(peer).excludes(e.CIDR) {
+			continue
+		}
 		r := e.rule()
 		if r.check() != nil {
 			return false, n

@@ -17,6 +17,14 @@ func (n *nsBuilder) bridgeTables() []Table {
 	}
 	arp = append(arp, "-p ARP --arp-op Request -j ACCEPT", "-j DROP")
 	pre := []string{fmt.Sprintf("-i %s+ -j %s", n.tapPattern(), chainGuest)}
+	guest := []string{"-p ARP -j arp", "-p IPv4 -j RETURN"}
+	if len(n.vpc.CIDRs6) > 0 { // Guard6 checks it
+		guest = append(guest, "-p IPv6 -j RETURN")
+		if n.tunnelled() {
+			pre = append(pre, fmt.Sprintf("-p IPv6 -d ! %s -i vx-+ -j ACCEPT", mac))
+		}
+	}
+	guest = append(guest, "-j DROP") // VLAN tags, 802.2, STP, LLDP and the rest
 	if n.tunnelled() {
 		// What another host routed is for interfaces, not for the router.
 		pre = append(pre, "-p ! IPv4 -i vx-+ -j DROP", fmt.Sprintf("-d %s -i vx-+ -j DROP", mac))
@@ -27,11 +35,7 @@ func (n *nsBuilder) bridgeTables() []Table {
 			{Name: "OUTPUT", Policy: "ACCEPT"},
 			{Name: "POSTROUTING", Policy: "ACCEPT"},
 			{Name: "arp", Policy: "RETURN", Rules: arp},
-			{Name: chainGuest, Policy: "RETURN", Rules: []string{
-				"-p ARP -j arp",
-				"-p IPv4 -j RETURN",
-				"-j DROP", // IPv6, VLAN tags, 802.2, STP, LLDP and the rest
-			}},
+			{Name: chainGuest, Policy: "RETURN", Rules: guest},
 		}},
 		{Name: "filter", Chains: []Chain{
 			{Name: "INPUT", Policy: "ACCEPT", Rules: []string{"-p ARP -j DROP"}},

@@ -35,6 +35,7 @@ func (n *nsBuilder) check(seen claims) error {
 		errs = append(errs, n.checkInterface(i, local, seen))
 	}
 	errs = append(errs, n.checkRemotes(local, seen))
+	n.checkIPv6()
 	n.checkPeerings(local)
 	n.checkLists(local)
 	for _, g := range v.Groups {
@@ -74,6 +75,8 @@ func (n *nsBuilder) checkInterface(i Interface, local, seen claims) error {
 		return fmt.Errorf("%s: subnet %q not found", i.ID, i.SubnetID)
 	case len(i.MAC) != 6 || i.MAC[0]&1 != 0 || isZero(i.MAC):
 		return fmt.Errorf("%s: invalid MAC %v", i.ID, i.MAC)
+	case !i.PrivateIP.IsValid():
+		return fmt.Errorf("%s: %v is not a valid guest address in %s", i.ID, i.PrivateIP, s.CIDR)
 	case bytes.Equal(i.MAC, n.router):
 		return fmt.Errorf("%s: MAC %v belongs to the router", i.ID, i.MAC)
 	}

@@ -36,6 +36,9 @@ func (n Namespace) Amended(was, is Namespace) Namespace {
 		out.Sets[i].Members = amended(membersOf(n, s.Name), membersOf(was, s.Name), s.Members, Member.key)
 	}
 	out.Neighbours = amended(n.Neighbours, was.Neighbours, is.Neighbours, Neighbour.key)
+	if is.Guard6 != nil { // delegated prefixes have routes
+		out.Routes = amended(n.Routes, was.Routes, is.Routes, Route.key)
+	}
 	out.Tunnels = slices.Clone(is.Tunnels)
 	for i, t := range out.Tunnels {
 		out.Tunnels[i].Entries = amended(entriesOf(n, t.Name), entriesOf(was, t.Name), t.Entries, FDBEntry.key)
@@ -43,7 +46,9 @@ func (n Namespace) Amended(was, is Namespace) Namespace {
 	out.VPC.Remotes = amended(n.VPC.Remotes, was.VPC.Remotes, is.VPC.Remotes, func(r Remote) string { return r.ID })
 	out.VPC.Groups = slices.Clone(is.VPC.Groups)
 	for i, g := range out.VPC.Groups {
-		out.VPC.Groups[i].Members = amended(n.VPC.membersOf(g.ID), was.VPC.membersOf(g.ID), g.Members, func(a netip.Addr) netip.Addr { return a })
+		all, before := n.VPC.group(g.ID), was.VPC.group(g.ID)
+		out.VPC.Groups[i].Members = amended(all.Members, before.Members, g.Members, func(a netip.Addr) netip.Addr { return a })
+		out.VPC.Groups[i].Prefixes6 = amended(all.Prefixes6, before.Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p })
 	}
 	return out
 }
@@ -87,10 +92,15 @@ type (
 		link string
 		ip   netip.Addr
 	}
+	routeKey struct {
+		to    netip.Prefix
+		table int
+	}
 )
 
 func (m Member) key() memberKey       { return memberKey{m.IP, m.Bits} }
 func (n Neighbour) key() neighbourKey { return neighbourKey{n.Link, n.IP} }
+func (r Route) key() routeKey         { return routeKey{r.To, r.Table} }
 func (f FDBEntry) key() string        { return string(f.MAC) }
 
 func membersOf(n Namespace, set string) []Member {
@@ -107,11 +117,11 @@ func entriesOf(n Namespace, tunnel string) []FDBEntry {
 	return nil
 }
 
-func (v VPC) membersOf(group string) []netip.Addr {
-	if i := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == group }); i >= 0 {
-		return v.Groups[i].Members
+func (v VPC) group(id string) Group {
+	if i := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == id }); i >= 0 {
+		return v.Groups[i]
 	}
-	return nil
+	return Group{}
 }
 
 // SameShape says that two plans of the same share tell all of a change: that it is one of members,
@@ -129,7 +139,9 @@ func SameShape(was, is Desired) bool {
 
 func (v VPC) sameShape(o VPC) bool {
 	peered := slices.ContainsFunc(v.Groups, func(g Group) bool { return g.VPC != "" && g.VPC != v.ID })
-	return slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
+	sameBlock6 := func(a, b Subnet) bool { return a.CIDR6 == b.CIDR6 }
+	return slices.Equal(v.CIDRs6, o.CIDRs6) && (len(v.CIDRs6) == 0 || slices.EqualFunc(v.Subnets, o.Subnets, sameBlock6)) &&
+		slices.Equal(v.CIDRs, o.CIDRs) && v.InternetGateway == o.InternetGateway && v.DNS == o.DNS && v.LogFlows == o.LogFlows &&
 		reflect.DeepEqual(v.Peerings, o.Peerings) && (!peered || reflect.DeepEqual(v.Subnets, o.Subnets)) && // routes decide whose address a peer's member has
 		slices.EqualFunc(v.Groups, o.Groups, func(a, b Group) bool {
 			return a.ID == b.ID && a.VPC == b.VPC && slices.Equal(a.Ingress, b.Ingress) && slices.Equal(a.Egress, b.Egress)
@@ -163,9 +175,10 @@ func Differences(have, want Desired) []string {
 		tell(apart("routes", h.Routes, w.Routes, func(r Route) Route { return r }))
 		tell(apart("interfaces elsewhere", h.VPC.Remotes, w.VPC.Remotes, func(r Remote) string { return fmt.Sprint(r) }))
 		for _, g := range w.VPC.Groups {
-			tell(apart("group "+g.ID, h.VPC.membersOf(g.ID), g.Members, func(a netip.Addr) netip.Addr { return a }))
+			tell(apart("group "+g.ID, h.VPC.group(g.ID).Members, g.Members, func(a netip.Addr) netip.Addr { return a }))
+			tell(apart("group "+g.ID, h.VPC.group(g.ID).Prefixes6, g.Prefixes6, func(p netip.Prefix) netip.Prefix { return p }))
 		}
-		if !reflect.DeepEqual(h.Tables, w.Tables) || !reflect.DeepEqual(h.Bridge, w.Bridge) {
+		if !reflect.DeepEqual(h.Tables, w.Tables) || !reflect.DeepEqual(h.Bridge, w.Bridge) || !reflect.DeepEqual(h.Guard6, w.Guard6) {
 			tell("rules differ")
 		}
 	}

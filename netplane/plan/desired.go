@@ -26,8 +26,9 @@ type Namespace struct {
 	VPCID   string
 	Sysctls []Sysctl
 	Sets    []Set
-	Tables  []Table // iptables, wholly ours here
+	Tables  []Table // iptables and ip6tables, wholly ours here
 	Bridge  []Table // ebtables, wholly ours here
+	Guard6  *Guard6 // nil unless the VPC has an IPv6 block
 	Links   []Link
 	Ports   []Port // taps, which QEMU opened and MoveTap brought here
 	Tunnels []Tunnel
@@ -119,7 +120,7 @@ type Address struct {
 	Prefix netip.Prefix
 }
 
-// Route is a route. Unreachable ones and blackholes have no link.
+// Route is a route of either family. Unreachable ones, blackholes and throws have no link.
 type Route struct {
 	To          netip.Prefix
 	Via         netip.Addr // on-link next hop, may be invalid
@@ -127,14 +128,16 @@ type Route struct {
 	Source      netip.Addr
 	Unreachable bool
 	Blackhole   bool
-	Table       int // 0 is the main one
-	Realm       int // who the next hop is, for rules: see realms
+	Throw       bool // the lookup continues in the main table
+	Table       int  // 0 is the main one
+	Realm       int  // who the next hop is, for rules: see realms
 }
 
 // RoutingRule has packets that come in by a link routed by a table (`ip rule`).
 type RoutingRule struct {
-	Link  string
-	Table int
+	Link   string
+	Table  int
+	Family Family
 }
 
 // Neighbour is a permanent entry of the neighbour table.
@@ -157,20 +160,22 @@ type Set struct {
 	Type    string
 	Range   netip.Prefix // of a bitmap
 	Members []Member
+	Family  Family
 }
 
 // Member is an entry of a set; MAC is empty in a set of addresses. In a set of networks
-// Bits is the length of the prefix.
+// Bits is the length of the prefix, or 0 for a single IPv6 address.
 type Member struct {
 	IP   netip.Addr
 	MAC  string
 	Bits int
 }
 
-// Table is a table of iptables or ebtables.
+// Table is a table of iptables, ip6tables or ebtables.
 type Table struct {
 	Name   string
 	Chains []Chain
+	Family Family // IPv6 for ip6tables
 }
 
 // Chain is one chain. Rules are written as iptables-save prints them, without "-A chain".

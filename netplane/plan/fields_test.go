@@ -12,7 +12,7 @@ import (
 // TestEveryFieldOfAnInterfaceIsPlanned names a field of the input that changes nothing in the kernel.
 func TestEveryFieldOfAnInterfaceIsPlanned(t *testing.T) {
 	build := func(change func(reflect.Value)) string {
-		h := shop()
+		h := dualShop()
 		for n := range h.VPCs[0].Interfaces {
 			i := &h.VPCs[0].Interfaces[n]
 			i.Rate, i.Instance = plan.Rate{BaselineMbps: 10, BurstMbps: 20}, "i-0123456789abcdef0"
@@ -26,8 +26,11 @@ func TestEveryFieldOfAnInterfaceIsPlanned(t *testing.T) {
 	}
 	for n := range reflect.TypeFor[plan.Interface]().NumField() {
 		name := reflect.TypeFor[plan.Interface]().Field(n).Name
-		needsConnect := name == "Balancer" || name == "VPCEndpoint" // these two only qualify Connect
-		prepare := func(i reflect.Value) { i.FieldByName("Connect").SetBool(needsConnect) }
+		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" // these only qualify Connect
+		prepare := func(i reflect.Value) {
+			i.FieldByName("Connect").SetBool(needsConnect)
+			i.FieldByName("Balancer").SetBool(name == "DenyInternet6")
+		}
 		if build(prepare) == build(func(i reflect.Value) { prepare(i); change(t, i.Field(n)) }) {
 			t.Errorf("Interface.%s makes no difference to the plan", name)
 		}
@@ -48,6 +51,10 @@ func change(t *testing.T, v reflect.Value) {
 		*p = addr("172.31.0.99")
 	case *net.HardwareAddr:
 		*p = net.HardwareAddr{2, 9, 9, 9, 9, 9}
+	case *[]netip.Addr:
+		*p = nil
+	case *[]netip.Prefix:
+		*p = nil
 	case *[]string:
 		*p = nil
 	case *[]plan.PrivateAddress:

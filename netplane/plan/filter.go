@@ -24,8 +24,9 @@ const (
 // filterTable decides on connections. Each packet between two interfaces crosses
 // FORWARD once, bridged or routed.
 func (n *nsBuilder) filterTable() Table {
-	forward := []string{
-		fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged),
+	var forward []string
+	if n.family == IPv4 { // Guard6 checks the destination of bridged IPv6 packets
+		forward = append(forward, fmt.Sprintf("-m physdev --physdev-out %s+ --physdev-is-bridged -j %s", n.tapPattern(), chainBridged))
 	}
 	acls := n.aclChains()
 	if len(acls) > 0 {
@@ -42,15 +43,12 @@ func (n *nsBuilder) filterTable() Table {
 		// would otherwise be taken or lost depending on whose host the gateway is on.
 		forward = append(forward, "-m physdev --physdev-in vx-+ -m conntrack --ctstate SNAT --ctdir REPLY -j DROP")
 	}
-	forward = append(forward,
-		"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT",
-		"-m conntrack --ctstate INVALID -j DROP",
-		"-d 169.254.0.0/16 -j DROP",
-		"-s 169.254.0.0/16 -j DROP")
+	forward = append(forward, "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT")
+	forward = append(forward, n.neverForwarded()...)
 	if n.tunnelled() {
 		// The source's host decided on egress, and only what is here is to be delivered.
 		forward = append(forward,
-			"-m physdev --physdev-in vx-+ -m set --match-set remote dst -j DROP",
+			"-m physdev --physdev-in vx-+ -m set --match-set "+n.family.set(setRemote)+" dst -j DROP",
 			"-m physdev --physdev-in vx-+ -g "+chainIngress)
 	}
 	if len(n.vpc.Peerings) > 0 {
@@ -66,21 +64,32 @@ func (n *nsBuilder) filterTable() Table {
 			"-i gw -g "+chainIngress,
 			"-o gw -m set ! --match-set public src -j DROP")
 	}
+	if n.family == IPv6 {
+		forward = append(forward, n.gatewayForward6()...)
+	}
 	forward = append(forward,
 		"-j "+chainTransit,
-		"-m set --match-set local src -g "+chainEgress)
+		"-m set --match-set "+n.family.set(setLocal)+" src -g "+chainEgress)
 
-	t := Table{Name: "filter", Chains: []Chain{
+	t := Table{Name: "filter", Family: n.family, Chains: []Chain{
 		{Name: "INPUT", Policy: "DROP", Rules: []string{"-i lo -j ACCEPT", "-i br-+ -j " + chainServices}},
 		{Name: "FORWARD", Policy: "DROP", Rules: forward},
-		{Name: "OUTPUT", Policy: "ACCEPT"},
-		{Name: chainBridged, Rules: n.bridgedRules()},
-		{Name: chainServices, Rules: n.serviceRules()},
-		{Name: chainTransit, Rules: n.transitRules()},
-		{Name: chainEgress, Rules: n.dispatch("src", "-out")},
-		{Name: chainIngress, Rules: n.ingressRules()},
-		{Name: chainDelivered, Rules: n.deliveredRules()},
 	}}
+	if n.family == IPv4 {
+		t.Chains = append(t.Chains,
+			Chain{Name: "OUTPUT", Policy: "ACCEPT"},
+			Chain{Name: chainBridged, Rules: n.bridgedRules()},
+			Chain{Name: chainServices, Rules: n.serviceRules()})
+	} else {
+		t.Chains = append(t.Chains,
+			Chain{Name: "OUTPUT", Policy: "ACCEPT", Rules: outputRules6()},
+			Chain{Name: chainServices, Rules: n.serviceRules6()})
+	}
+	t.Chains = append(t.Chains,
+		Chain{Name: chainTransit, Rules: n.transitRules()},
+		Chain{Name: chainEgress, Rules: n.dispatch("src", "-out")},
+		Chain{Name: chainIngress, Rules: n.ingressRules()},
+		Chain{Name: chainDelivered, Rules: n.deliveredRules()})
 	t.Chains = append(t.Chains, acls...)
 	if len(n.vpc.Peerings) > 0 {
 		t.Chains = append(t.Chains, Chain{Name: chainPeered, Rules: n.peeredRules()})
@@ -96,6 +105,30 @@ func (n *nsBuilder) filterTable() Table {
 	return t
 }
 
+// neverForwarded drops packets that belong to no connection and start none, and addresses that are not routed.
+func (n *nsBuilder) neverForwarded() []string {
+	states := "INVALID"
+	if n.family == IPv6 {
+		states = "INVALID,UNTRACKED" // conntrack does not track neighbour discovery and MLD
+	}
+	out := []string{"-m conntrack --ctstate " + states + " -j DROP"}
+	for _, p := range unrouted[n.family] {
+		out = append(out, fmt.Sprintf("-d %s -j DROP", p), fmt.Sprintf("-s %s -j DROP", p))
+	}
+	return out
+}
+
+// unrouted are each family's link-local, service and unspecified addresses.
+var unrouted = [...][]netip.Prefix{IPv4: {linkLocal}, IPv6: {linkLocal6, Services6, host32(netip.IPv6Unspecified())}}
+
+// viaRealm matches packets whose next hop has the realm. See Guard6.Hops.
+func (n *nsBuilder) viaRealm(realm int) string {
+	if n.family == IPv6 {
+		return fmt.Sprintf("-m mark --mark %#x", realm)
+	}
+	return fmt.Sprintf("-m realm --realm %#x", realm)
+}
+
 func (n *nsBuilder) ingressRules() []string {
 	var out []string
 	if n.vpc.InternetGateway {
@@ -107,10 +140,10 @@ func (n *nsBuilder) ingressRules() []string {
 	out = append(out, "-j "+chainDelivered)
 	if n.tunnelled() {
 		out = append(out, // the host of the destination, or of what leads there, decides
-			fmt.Sprintf("-m realm --realm %#x -j ACCEPT", realmElsewhere),
-			"-m set --match-set remote dst -j ACCEPT")
+			n.viaRealm(realmElsewhere)+" -j ACCEPT",
+			"-m set --match-set "+n.family.set(setRemote)+" dst -j ACCEPT")
 	}
-	out = append(out, "-m set ! --match-set local dst -j DROP")
+	out = append(out, "-m set ! --match-set "+n.family.set(setLocal)+" dst -j DROP")
 	return append(out, n.dispatch("dst", "-in")...)
 }
 
@@ -120,7 +153,7 @@ func (n *nsBuilder) dispatch(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
 		if g.VPC == "" || g.VPC == n.vpc.ID {
-			out = append(out, fmt.Sprintf("-m set --match-set %s %s -j %s%s", g.ID, side, g.ID, suffix))
+			out = append(out, fmt.Sprintf("-m set --match-set %s %s -j %s%s", n.family.set(g.ID), side, g.ID, suffix))
 		}
 	}
 	return append(out, "-j DROP")
@@ -190,7 +223,7 @@ func (n *nsBuilder) deliveredRules() []string {
 	var out []string
 	for _, i := range n.unchecked() {
 		bridged := fmt.Sprintf("-m physdev --physdev-out %s --physdev-is-bridged", n.tap(i))
-		for _, at := range []string{bridged, fmt.Sprintf("-m realm --realm %#x", realms[i.ID])} {
+		for _, at := range []string{bridged, n.viaRealm(realms[i.ID])} {
 			if i.NAT {
 				out = append(out, fmt.Sprintf("! -d %s/32 %s -j ACCEPT", i.PrivateIP, at))
 			}
@@ -209,20 +242,7 @@ func (n *nsBuilder) rawTable() Table {
 	if n.host.Unlocked {
 		pre = append([]string{fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts)}, pre...)
 	}
-	if n.tunnelled() {
-		// Nor may another host send as one of ours, or for the services.
-		pre = append(pre,
-			"-m physdev --physdev-in vx-+ -m set --match-set local src -j DROP")
-		for _, s := range n.vpc.Subnets {
-			// Only an interface that takes packets for others may get what is for nobody here.
-			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
-				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set local dst -j DROP", TunnelName(s.ID)))
-			}
-		}
-	}
-	if len(n.vpc.Peerings) > 0 {
-		pre = append(pre, "-i px-+ -j "+chainPeerOnly)
-	}
+	pre = append(pre, n.borderRules()...)
 	if n.vpc.InternetGateway {
 		// From outside nobody may pretend to be a member of a group.
 		for _, c := range n.vpc.CIDRs {
@@ -250,19 +270,49 @@ func (n *nsBuilder) rawTable() Table {
 		{Name: "OUTPUT", Policy: "ACCEPT"},
 		{Name: chainGuest, Rules: guest},
 	}}
-	if n.host.Unlocked {
-		t.Chains = append(t.Chains, Chain{Name: chainPorts, Rules: n.portRules()})
+	t.Chains = append(t.Chains, n.rawChains()...)
+	return t
+}
+
+// borderRules (raw) check the addresses of packets from tunnels and peerings.
+func (n *nsBuilder) borderRules() (pre []string) {
+	local := n.family.set(setLocal)
+	if n.tunnelled() {
+		// Another host may not send as an interface of this host, or to the services.
+		pre = append(pre,
+			"-m physdev --physdev-in vx-+ -m set --match-set "+local+" src -j DROP")
+		for _, s := range n.vpc.Subnets {
+			// Only an interface that takes packets for others may get what is for nobody here.
+			if n.joined(s) && !slices.ContainsFunc(n.unchecked(), func(i Interface) bool { return i.SubnetID == s.ID }) {
+				pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set %s dst -j DROP", TunnelName(s.ID), local))
+			}
+		}
 	}
 	if len(n.vpc.Peerings) > 0 {
-		t.Chains = append(t.Chains, Chain{Name: chainPeerOnly, Rules: n.peerOnlyRules()})
+		pre = append(pre, "-i px-+ -j "+chainPeerOnly)
 	}
-	return t
+	return pre
+}
+
+// rawChains are the chains of raw that both families have.
+func (n *nsBuilder) rawChains() (out []Chain) {
+	if n.host.Unlocked {
+		out = append(out, Chain{Name: chainPorts, Rules: n.portRules()})
+	}
+	if len(n.vpc.Peerings) > 0 {
+		out = append(out, Chain{Name: chainPeerOnly, Rules: n.peerOnlyRules()})
+	}
+	return out
 }
 
 // portRules drop what bears another MAC than its port's.
 func (n *nsBuilder) portRules() []string {
 	var out []string
-	for _, i := range n.vpc.Interfaces {
+	interfaces := n.vpc.Interfaces
+	if n.family == IPv6 { // interfaces outside the view can still send solicitations
+		interfaces = n.out.VPC.Interfaces
+	}
+	for _, i := range interfaces {
 		out = append(out, fmt.Sprintf("-m physdev --physdev-in %s -m mac ! --mac-source %s -j DROP", n.tap(i), i.MAC))
 	}
 	return out

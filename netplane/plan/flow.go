@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"sync"
 )
 
 // Flow is one connection, as the security groups see it: after the destination was
@@ -36,8 +37,26 @@ func Allows(v VPC, f Flow) Verdict { return Judge(v)(f) }
 
 // Judge is Allows for many flows.
 func Judge(v VPC) func(Flow) Verdict {
-	members := v.groupMembers()
-	return func(f Flow) Verdict { return judge{v: v, members: members, flow: f}.allows() }
+	of := judgesOf(v)
+	return func(f Flow) Verdict { return of(f).allows() }
+}
+
+// newJudge returns the judge of a view.
+func newJudge(view VPC) judge {
+	return judge{v: view, members: view.groupMembers(), delegated: view.groupPrefixes()}
+}
+
+// judgesOf returns a function that gives a flow to the judge of its family. Each judge is prepared when it is first needed.
+func judgesOf(v VPC) func(Flow) judge {
+	judges := [...]func() judge{
+		IPv4: sync.OnceValue(func() judge { return newJudge(v.view(IPv4)) }),
+		IPv6: sync.OnceValue(func() judge { return newJudge(v.view(IPv6)) }),
+	}
+	return func(f Flow) judge {
+		j := judges[FamilyOf(f.Src)]()
+		j.flow = f
+		return j
+	}
 }
 
 func (j judge) allows() Verdict {
@@ -50,7 +69,7 @@ func (j judge) allows() Verdict {
 	if reason := j.nat(src, srcHere, dst, dstHere); reason != "" {
 		return no("%s", reason)
 	}
-	if linkLocal.Contains(f.Dst) || linkLocal.Contains(f.Src) {
+	if blocks := unrouted[FamilyOf(f.Src)]; containsAddr(blocks, f.Dst) || containsAddr(blocks, f.Src) {
 		return no("link-local addresses are not routed")
 	}
 	if ok, reason := j.egress(src, srcHere); !ok {
@@ -109,7 +128,7 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 	case HopPeering:
 		return yes("the peer VPC of %s checks ingress", h.ID)
 	}
-	if v := j.toUnchecked(); v.Allowed { // within the subnet, by its MAC
+	if v := j.toUnchecked(); v.Allowed && f.Dst.Is4() { // within the subnet, by its MAC
 		return v
 	}
 	if h.Kind == HopInternet {
@@ -119,16 +138,15 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 }
 
 type judge struct {
-	v       VPC
-	members map[string][]netip.Addr
-	flow    Flow
-	past    *Past // whose lapsed rules count too; nil for none
+	v         VPC
+	members   map[string][]netip.Addr
+	delegated map[string][]netip.Prefix // of each group
+	flow      Flow
+	past      *Past // whose lapsed rules count too; nil for none
 }
 
 func (j judge) byAddress(a netip.Addr) (Interface, bool) {
-	i := slices.IndexFunc(j.v.Interfaces, func(i Interface) bool {
-		return i.PrivateIP == a || slices.ContainsFunc(i.Secondary, func(p PrivateAddress) bool { return p.IP == a })
-	})
+	i := slices.IndexFunc(j.v.Interfaces, func(i Interface) bool { return i.Has(a) })
 	if i < 0 {
 		return Interface{}, false
 	}
@@ -137,11 +155,14 @@ func (j judge) byAddress(a netip.Addr) (Interface, bool) {
 
 // remote says that an interface on another host has the address.
 func (j judge) remote(a netip.Addr) bool {
-	return slices.ContainsFunc(j.v.Remotes, func(r Remote) bool { return r.PrivateIP == a || slices.Contains(r.Secondary, a) })
+	return slices.ContainsFunc(j.v.Remotes, func(r Remote) bool { return r.has(a) })
 }
 
 func (j judge) isService() bool {
 	d := j.flow.Dst
+	if d.Is6() {
+		return len(j.v.CIDRs) > 0 && (d == MetadataAddress6 || d == TimeAddress6 || d == DHCPServers6 || j.v.DNS && d == DNSAddress6)
+	}
 	return d == MetadataAddress || d == TimeAddress || d == broadcast ||
 		j.v.DNS && (d == DNSAddress || d == DNSOf(j.v)) ||
 		slices.ContainsFunc(j.v.Subnets, func(s Subnet) bool { return s.Router == d })
@@ -252,7 +273,7 @@ func (j judge) bound(r Rule, i Interface) bool {
 func (j judge) matches(r Rule, peer netip.Addr) bool {
 	f := j.flow
 	switch {
-	case r.Group != "" && !slices.Contains(j.members[r.Group], peer),
+	case r.Group != "" && !slices.Contains(j.members[r.Group], peer) && !containsAddr(j.delegated[r.Group], peer),
 		r.PrefixList != "" && !containsAddr(j.v.prefixes(r.PrefixList), peer),
 		r.CIDR.IsValid() && !r.CIDR.Contains(peer):
 		return false
@@ -264,7 +285,7 @@ func (j judge) matches(r Rule, peer netip.Addr) bool {
 		return false
 	case r.hasPorts():
 		return r.allPorts() || r.FromPort <= f.DstPort && f.DstPort <= r.ToPort
-	case r.Protocol == ProtocolICMP:
+	case r.Protocol == FamilyOf(peer).ICMP():
 		return r.ICMPType == -1 || r.ICMPType == f.ICMPType && (r.ICMPCode == -1 || r.ICMPCode == f.ICMPCode)
 	}
 	return true

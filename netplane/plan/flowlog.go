@@ -9,12 +9,19 @@ import (
 // rule let pass, when its flows are logged.
 const RejectGroup = 5
 
+// RejectSize is how many bytes of a packet are sent there at most. It leaves room for IPv6 extension headers.
+const RejectSize = 128
+
 // logRejects has every rule that drops a forwarded packet show it to whoever listens
 // first. So what is logged is what is dropped, whatever the rules are. Only the head of a
 // packet is copied, and several at a time.
 func logRejects(t Table) Table {
-	show := fmt.Sprintf("-j NFLOG --nflog-group %d --nflog-size 64 --nflog-threshold 16", RejectGroup)
-	out := Table{Name: t.Name}
+	size := 64
+	if t.Family == IPv6 {
+		size = RejectSize
+	}
+	show := fmt.Sprintf("-j NFLOG --nflog-group %d --nflog-size %d --nflog-threshold 16", RejectGroup, size)
+	out := Table{Name: t.Name, Family: t.Family}
 	for _, c := range t.Chains {
 		if c.Name == "INPUT" || c.Name == "OUTPUT" || c.Name == chainServices {
 			out.Chains = append(out.Chains, c)

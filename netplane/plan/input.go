@@ -3,6 +3,7 @@ package plan
 import (
 	"net"
 	"net/netip"
+	"slices"
 )
 
 // Host is everything the plan is made from: what of VPCs is on this host.
@@ -135,6 +136,9 @@ type PrivateAddress struct{ IP, Public netip.Addr }
 
 // Addresses are all IPv4 addresses of the interface, the primary one first.
 func (i Interface) Addresses() []PrivateAddress {
+	if !i.PrivateIP.IsValid() { // in an IPv6 view
+		return slices.Clone(i.Secondary)
+	}
 	return append([]PrivateAddress{{i.PrivateIP, i.PublicIP}}, i.Secondary...)
 }
 

@@ -16,11 +16,13 @@ const (
 )
 
 func (n *nsBuilder) build(root *HostNamespace) {
+	whole := n.vpc
+	n.vpc = whole.view(IPv4)
 	n.members = n.vpc.groupMembers()
 	n.out = Namespace{
 		Name:    NamespaceName(n.host.Prefix, n.vpc.ID),
 		VPCID:   n.vpc.ID,
-		VPC:     n.vpc,
+		VPC:     whole,
 		Sysctls: namespaceSysctls(),
 		Sets:    n.sets(),
 		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable()},
@@ -52,7 +54,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 			n.out.Neighbours = append(n.out.Neighbours, Neighbour{br, a.IP, i.MAC})
 		}
 		if i.Boxed() {
-			n.nats = append(n.nats, n.natBox(i))
+			n.nats = append(n.nats, n.natBox(i).withIPv6(whole, i))
 		}
 	}
 	share(n.out.Ports)
@@ -61,6 +63,10 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	n.buildRoutes()
 	if n.vpc.InternetGateway {
 		n.buildGateway(root)
+	}
+	if len(whole.CIDRs6) > 0 {
+		n.out.Sysctls = withIPv6(n.out.Sysctls, "1")
+		n.buildIPv6(root)
 	}
 }
 
@@ -132,9 +138,12 @@ func namespaceSysctls() []Sysctl {
 
 // serviceAddresses are those that the agent's servers listen on.
 func (n *nsBuilder) serviceAddresses() []netip.Addr {
-	out := []netip.Addr{MetadataAddress, TimeAddress}
+	out, dns := []netip.Addr{MetadataAddress, TimeAddress}, []netip.Addr{DNSAddress, DNSOf(n.vpc)}
+	if n.family == IPv6 {
+		out, dns = []netip.Addr{MetadataAddress6, TimeAddress6}, []netip.Addr{DNSAddress6}
+	}
 	if n.vpc.DNS {
-		out = append(out, DNSAddress, DNSOf(n.vpc))
+		out = append(out, dns...)
 	}
 	return out
 }
@@ -164,7 +173,7 @@ func (n *nsBuilder) sets() []Set {
 		out = append(out, remote)
 	}
 	for _, s := range n.vpc.Subnets {
-		out = append(out, Set{pairsSet(s.ID), SetBitmapIPMAC, s.CIDR.Masked(), pairs[s.ID]})
+		out = append(out, Set{Name: pairsSet(s.ID), Type: SetBitmapIPMAC, Range: s.CIDR.Masked(), Members: pairs[s.ID]})
 	}
 	for _, g := range sortedKeys(n.members) {
 		set := Set{Name: g, Type: SetHashIP}
@@ -176,10 +185,14 @@ func (n *nsBuilder) sets() []Set {
 	for _, l := range n.lists() {
 		out = append(out, Set{Name: l, Type: SetHashNet, Members: n.listMembers(l)})
 	}
-	for _, s := range out {
+	sortMembers(out)
+	return out
+}
+
+func sortMembers(sets []Set) {
+	for _, s := range sets {
 		slices.SortFunc(s.Members, func(a, b Member) int { return cmp.Or(a.IP.Compare(b.IP), cmp.Compare(a.Bits, b.Bits)) })
 	}
-	return out
 }
 
 // lists are the prefix lists that rules name, known or not.
@@ -199,9 +212,11 @@ func (n *nsBuilder) listMembers(id string) []Member {
 	seen := map[netip.Prefix]bool{}
 	for _, c := range n.vpc.prefixes(id) {
 		switch {
-		case !c.IsValid() || !c.Addr().Is4():
-			n.warn("%s: %v is skipped: it is not IPv4", id, c)
-		case c.Bits() == 0: // which such a set cannot hold
+		case !c.IsValid() || c.Addr().Is4In6():
+			n.warn("%s: %v is skipped: it is not a valid block", id, c)
+		case c.Bits() == 0 && n.family == IPv6: // which such a set cannot hold
+			seen[netip.MustParsePrefix("::/1")], seen[netip.MustParsePrefix("8000::/1")] = true, true
+		case c.Bits() == 0:
 			seen[netip.MustParsePrefix("0.0.0.0/1")], seen[netip.MustParsePrefix("128.0.0.0/1")] = true, true
 		default:
 			seen[c.Masked()] = true
@@ -209,7 +224,7 @@ func (n *nsBuilder) listMembers(id string) []Member {
 	}
 	var out []Member
 	for p := range seen {
-		out = append(out, Member{IP: p.Addr(), Bits: p.Bits()})
+		out = append(out, Member{IP: p.Addr(), Bits: p.Bits() % 128})
 	}
 	return out
 }

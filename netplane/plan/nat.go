@@ -25,6 +25,7 @@ type NATBox struct {
 	Address netip.Prefix
 	Route   Route
 	Router  Neighbour
+	IPv6    []netip.Addr // see Network
 }
 
 // NATName is the namespace of a NAT gateway or an instance connect endpoint.

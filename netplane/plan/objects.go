@@ -45,6 +45,15 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 		for _, g := range i.Groups {
 			out = append(out, Object{Kind: "set", Name: g, Check: inside("ipset", "test", g, i.PrivateIP.String())})
 		}
+		for _, a := range i.IPv6 {
+			out = append(out,
+				Object{Kind: "neighbour", Name: a.String(), NeedsOutput: true,
+					Check: []string{"ip", "-n", n.Name, "neigh", "show", a.String(), "dev", BridgeName(i.SubnetID)}},
+				Object{Kind: "set", Name: IPv6.set(setLocal), Check: inside("ipset", "test", IPv6.set(setLocal), a.String())})
+		}
+		for _, p := range i.Prefixes6 {
+			out = append(out, Object{Kind: "route", Name: p.String(), Check: []string{"ip", "-n", n.Name, "-6", "route", "show", p.String()}, NeedsOutput: true})
+		}
 		for _, a := range n.VPC.public(i) {
 			out = append(out, Object{Kind: "route", Name: a.Public.String(), Check: []string{"ip", "route", "show", a.Public.String()}, NeedsOutput: true})
 		}
@@ -65,6 +74,9 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 	for _, g := range slices.Compact(groups) {
 		for _, c := range []string{g + "-in", g + "-out"} {
 			out = append(out, Object{Kind: "chain", Name: c, Check: inside("iptables", "-nvL", c)})
+			if n.Guard6 != nil {
+				out = append(out, Object{Kind: "chain", Name: c + " (IPv6)", Check: inside("ip6tables", "-nvL", c)})
+			}
 		}
 	}
 	for _, c := range [][2]string{{"filter", "FORWARD"}, {"filter", chainIngress}, {"raw", chainGuest}, {"nat", chainInbound}} {

@@ -46,7 +46,7 @@ func (n *nsBuilder) checkPeerings(local claims) {
 	var kept []Peering
 	for _, p := range n.vpc.Peerings {
 		overlaps := slices.ContainsFunc(p.CIDRs, func(c netip.Prefix) bool {
-			return !c.IsValid() || !c.Addr().Is4() || slices.ContainsFunc(n.vpc.CIDRs, func(own netip.Prefix) bool { return own.Overlaps(c) })
+			return !c.IsValid() || c.Addr().Is4In6() || slices.ContainsFunc(n.vpc.CIDRs, c.Overlaps) || slices.ContainsFunc(n.vpc.CIDRs6, c.Overlaps)
 		})
 		known := slices.ContainsFunc(n.host.VPCs, func(v VPC) bool {
 			return v.ID == p.VPC && slices.ContainsFunc(v.Peerings, func(o Peering) bool { return o.ID == p.ID && o.VPC == n.vpc.ID })
@@ -69,8 +69,15 @@ func (n *nsBuilder) checkPeerings(local claims) {
 // host's: see peerLinks.
 func (n *nsBuilder) buildPeerings() {
 	for _, p := range n.vpc.Peerings {
-		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), peerHop, peerMAC(n.host.Prefix, p.ID, p.VPC)})
+		n.out.Neighbours = append(n.out.Neighbours, Neighbour{PeeringName(p.ID), n.peerHop(), peerMAC(n.host.Prefix, p.ID, p.VPC)})
 	}
+}
+
+func (n *nsBuilder) peerHop() netip.Addr {
+	if n.family == IPv6 {
+		return peerHop6
+	}
+	return peerHop
 }
 
 func peerMAC(prefix, peering, vpc string) net.HardwareAddr { return derivedMAC(prefix, peering, vpc) }
@@ -103,7 +110,7 @@ func (n *nsBuilder) peerOnlyRules() []string {
 			for _, to := range n.vpc.CIDRs {
 				match := fmt.Sprintf("-s %s -d %s -i %s ", from.Masked(), to.Masked(), PeeringName(p.ID))
 				if n.tunnelled() {
-					out = append(out, match+"-m set --match-set remote dst -j CT --notrack")
+					out = append(out, match+"-m set --match-set "+n.family.set(setRemote)+" dst -j CT --notrack")
 				}
 				out = append(out, match+"-j RETURN")
 			}
@@ -121,7 +128,7 @@ func (n *nsBuilder) peeredRules() []string {
 		routes := slices.Clone(s.Routes)
 		slices.SortStableFunc(routes, func(a, b SubnetRoute) int { return cmp.Compare(b.To.Bits(), a.To.Bits()) })
 		for i, r := range routes {
-			if !r.To.IsValid() || !r.To.Addr().Is4() || slices.ContainsFunc(routes[:i], func(o SubnetRoute) bool { return o.To == r.To }) {
+			if !r.To.IsValid() || slices.ContainsFunc(routes[:i], func(o SubnetRoute) bool { return o.To == r.To }) {
 				continue
 			}
 			match := fmt.Sprintf("-s %s ", r.To.Masked())

@@ -38,8 +38,8 @@ var (
 	MetadataAddress6 = netip.MustParseAddr("fd00:ec2::254")
 	DNSAddress6      = netip.MustParseAddr("fd00:ec2::253")
 	TimeAddress6     = netip.MustParseAddr("fd00:ec2::123")
-	// RouterLinkLocal is the router's address on the bridge of every subnet that has an IPv6 block.
-	// Router advertisements and DHCPv6 answers come from it.
+	// RouterLinkLocal is the guests' default router in every subnet that has an IPv6 block. Router advertisements
+	// and DHCPv6 answers come from it. No device has it, so a socket cannot be bound to it.
 	RouterLinkLocal = netip.MustParseAddr("fe80::1")
 )
 
@@ -169,7 +169,8 @@ func (c claims) takeAll(what string, list []netip.Addr, by string) error {
 // nsBuilder makes one VPC's namespace.
 type nsBuilder struct {
 	host     Host
-	vpc      VPC
+	family   Family
+	vpc      VPC // the family's view, after check
 	out      Namespace
 	members  map[string][]netip.Addr // of each group, sorted
 	nats     []NATBox
@@ -259,14 +260,9 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 // groupMembers joins what the input says of members with the interfaces here. Only
 // addresses of the group's VPC can be members.
 func (v VPC) groupMembers() map[string][]netip.Addr {
-	m, in := map[string][]netip.Addr{}, map[string][]netip.Prefix{}
+	m, in, family := map[string][]netip.Addr{}, v.groupBlocks(), v.family()
 	for _, g := range v.Groups {
-		m[g.ID] = slices.Clone(g.Members)
-		if g.VPC == "" || g.VPC == v.ID {
-			in[g.ID] = v.CIDRs
-		} else if p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == g.VPC }); p >= 0 {
-			in[g.ID] = v.Peerings[p].CIDRs
-		}
+		m[g.ID] = slices.DeleteFunc(slices.Clone(g.Members), func(a netip.Addr) bool { return FamilyOf(a) != family })
 	}
 	for _, g := range v.Groups {
 		for _, r := range slices.Concat(g.Ingress, g.Egress) {
@@ -289,6 +285,19 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 		m[g] = slices.DeleteFunc(slices.Compact(addrs), func(a netip.Addr) bool { return !containsAddr(in[g], a) || v.ambiguous(g, a) })
 	}
 	return m
+}
+
+// groupBlocks returns the blocks of each group's VPC.
+func (v VPC) groupBlocks() map[string][]netip.Prefix {
+	in := map[string][]netip.Prefix{}
+	for _, g := range v.Groups {
+		if g.VPC == "" || g.VPC == v.ID {
+			in[g.ID] = v.CIDRs
+		} else if p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == g.VPC }); p >= 0 {
+			in[g.ID] = v.Peerings[p].CIDRs
+		}
+	}
+	return in
 }
 
 // ambiguous says that a member of a peered VPC's group has an address that some subnet with

@@ -33,6 +33,10 @@ type Reached struct {
 // Reach follows a probe through groups, ACLs, routes, gateways and peerings, and then looks
 // whether the answer comes back the same way.
 func (s Site) Reach(p Probe) Reached {
+	s.VPCs = slices.Clone(s.VPCs)
+	for i, v := range s.VPCs {
+		s.VPCs[i] = v.view(FamilyOf(p.Src))
+	}
 	w := &walk{site: s, probe: p}
 	var v Verdict
 	if p.VPC == "" {
@@ -100,7 +104,9 @@ func (w *walk) flow(src, dst netip.Addr) Flow {
 }
 
 func (w *walk) judge(v VPC, src, dst netip.Addr) judge {
-	return judge{v: v, members: v.groupMembers(), flow: w.flow(src, dst)}
+	j := newJudge(v)
+	j.flow = w.flow(src, dst)
+	return j
 }
 
 // cross asks a subnet's ACL on the way to or from peer.
@@ -256,6 +262,9 @@ func (w *walk) back() string {
 	f.DstPort = w.probe.SrcPort
 	if f.Protocol == ProtocolICMP && f.ICMPType == 8 {
 		f.ICMPType = 0
+	}
+	if f.Protocol == ProtocolICMPv6 && f.ICMPType == 128 {
+		f.ICMPType = 129
 	}
 	for _, b := range w.crossed {
 		if reason := b.vpc.crosses(b.subnet, !b.ingress, b.peer, f); reason != "" {

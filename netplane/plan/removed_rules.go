@@ -20,7 +20,7 @@ type LapsedRule struct {
 // no interface here is in any more has lost none: its interfaces lost the group.
 func Lapsed(was, now VPC) []LapsedRule {
 	var out []LapsedRule
-	var members map[string][]netip.Addr
+	var judges []judge // of each family
 	for i, old := range was.Groups {
 		if i >= len(now.Groups) || now.Groups[i].ID != old.ID { // else it is where it was, as a rule
 			i = slices.IndexFunc(now.Groups, func(g Group) bool { return g.ID == old.ID })
@@ -43,10 +43,10 @@ func Lapsed(was, now VPC) []LapsedRule {
 				if left[r.unnamed()] || r.check() != nil {
 					continue
 				}
-				if members == nil {
-					members = was.groupMembers()
+				if judges == nil {
+					judges = []judge{newJudge(was.view(IPv4)), newJudge(was.view(IPv6))}
 				}
-				out = append(out, LapsedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.unnamed(), Peers: was.peersOf(r, members)})
+				out = append(out, LapsedRule{Owner: old.ID, Ingress: side.ingress, Rule: r.unnamed(), Peers: was.peersOf(r, judges)})
 			}
 		}
 	}
@@ -70,13 +70,16 @@ func (r Rule) unnamed() Rule {
 	return r
 }
 
-func (v VPC) peersOf(r Rule, members map[string][]netip.Addr) []netip.Prefix {
+func (v VPC) peersOf(r Rule, judges []judge) []netip.Prefix {
 	if r.PrefixList != "" {
 		return slices.Clone(v.prefixes(r.PrefixList))
 	}
 	var out []netip.Prefix
-	for _, a := range members[r.Group] {
-		out = append(out, host32(a))
+	for _, j := range judges {
+		for _, a := range j.members[r.Group] {
+			out = append(out, host32(a))
+		}
+		out = append(out, j.delegated[r.Group]...)
 	}
 	return out
 }
@@ -84,7 +87,7 @@ func (v VPC) peersOf(r Rule, members map[string][]netip.Addr) []netip.Prefix {
 // Past judges connections by rules that lapsed, besides those in force. It is for connections
 // that Judge does not allow.
 type Past struct {
-	judge judge
+	judge func(Flow) judge
 	rules []LapsedRule
 	used  []bool
 	hits  []int // of the flow at hand
@@ -95,7 +98,7 @@ type Past struct {
 func NewPast(v VPC, rules []LapsedRule) *Past {
 	p := &Past{rules: rules, used: make([]bool, len(rules))}
 	if len(rules) > 0 {
-		p.judge = judge{v: v, members: v.groupMembers(), past: p}
+		p.judge = judgesOf(v)
 	}
 	return p
 }
@@ -108,8 +111,8 @@ func (p *Past) Allows(f Flow) (allowed, tracked bool) {
 		return false, false
 	}
 	p.hits, p.loose = p.hits[:0], false
-	j := p.judge
-	j.flow = f
+	j := p.judge(f)
+	j.past = p
 	if !j.allows().Allowed {
 		return false, false
 	}
@@ -162,7 +165,7 @@ func (p *Past) untracked(j judge, i Interface, peer netip.Addr, ingress bool) bo
 	if j.flow.Protocol != ProtocolTCP && j.flow.Protocol != ProtocolUDP {
 		return false
 	}
-	open := func(r Rule) bool { return r.CIDR.IsValid() && r.CIDR.Bits() == 0 }
+	open := func(r Rule) bool { return r.CIDR.Bits() == 0 && r.CIDR.Contains(peer) }
 	there := func(r Rule) bool { return open(r) && j.matches(r, peer) }
 	back := func(r Rule) bool {
 		return open(r) && (r.Protocol == ProtocolAll || r.Protocol == j.flow.Protocol && r.allPorts())

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"maps"
+	"net"
 	"net/netip"
 	"slices"
 	"strconv"
@@ -74,14 +75,20 @@ func (v VPC) target(r SubnetRoute) Hop {
 // nextHop is the address of an interface that routes lead to, here or on another host. One
 // with SourceDestCheck takes nothing for others.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
+	via := func(private netip.Addr, mac net.HardwareAddr) netip.Addr {
+		if v.family() == IPv6 {
+			return hopOf(mac)
+		}
+		return private
+	}
 	for _, i := range v.Interfaces {
 		if i.ID == eni {
-			return i.PrivateIP, i.SubnetID, !i.SourceDestCheck
+			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck
 		}
 	}
 	for _, r := range v.Remotes {
 		if r.ID == eni {
-			return r.PrivateIP, r.SubnetID, true
+			return via(r.PrivateIP, r.MAC), r.SubnetID, true
 		}
 	}
 	return netip.Addr{}, "", false
@@ -116,7 +123,7 @@ func (n *nsBuilder) buildRoutes() {
 	realms := n.realms()
 	for _, s := range n.vpc.Subnets {
 		table := RouteTable(s.ID)
-		n.out.RoutingRules = append(n.out.RoutingRules, RoutingRule{BridgeName(s.ID), table})
+		n.out.RoutingRules = append(n.out.RoutingRules, RoutingRule{BridgeName(s.ID), table, n.family})
 		routes := map[netip.Prefix]Route{}
 		add := func(r Route) {
 			if _, there := routes[r.To]; !there { // the first of equal ones counts
@@ -125,20 +132,25 @@ func (n *nsBuilder) buildRoutes() {
 			}
 		}
 		for _, r := range s.Routes {
-			if r.To.IsValid() && r.To.Addr().Is4() {
+			// IPv6 within a subnet is routed too, but the route table must not apply to it.
+			ownSubnet := n.family == IPv6 && s.CIDR.Contains(r.To.Addr()) && r.To.Bits() >= s.CIDR.Bits()
+			if r.To.IsValid() && !r.To.Addr().Is4In6() && !ownSubnet {
 				add(n.route(n.vpc.target(r), realms))
 			}
 		}
 		for _, o := range n.vpc.Subnets {
-			if n.vpc.hop(s, o.CIDR.Masked().Addr()).Kind == HopLocal {
+			switch local := n.vpc.hop(s, o.CIDR.Masked().Addr()).Kind == HopLocal; {
+			case n.family == IPv4 && local:
 				add(Route{To: o.CIDR.Masked(), Link: BridgeName(o.ID)})
+			case n.family == IPv6 && (local || o.ID == s.ID): // the main table also has the delegated prefixes
+				add(Route{To: o.CIDR.Masked(), Throw: true})
 			}
 		}
 		for _, c := range n.vpc.CIDRs {
 			add(Route{To: c.Masked(), Blackhole: true}) // no subnet has it
 		}
-		// Nothing is to be looked up in the main table, which is the namespace's own.
-		add(Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Blackhole: true})
+		// Nothing else is to be looked up in the main table, which is the namespace's own.
+		add(Route{To: n.family.Everywhere(), Blackhole: true})
 		for _, to := range slices.SortedFunc(maps.Keys(routes), comparePrefix) {
 			n.out.Routes = append(n.out.Routes, routes[to])
 		}
@@ -153,9 +165,12 @@ func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
 		r.Via, r.Link = hostHop, GatewayLink
 	case HopInterface:
 		via, subnet, _ := n.vpc.nextHop(h.ID)
-		r.Via, r.Link, r.Realm = via, BridgeName(subnet), cmp.Or(realms[h.ID], realmElsewhere)
+		r.Via, r.Link = via, BridgeName(subnet)
+		if n.family == IPv4 { // IPv6 has Guard6.Hops instead
+			r.Realm = cmp.Or(realms[h.ID], realmElsewhere)
+		}
 	case HopPeering:
-		r.Via, r.Link = peerHop, PeeringName(h.ID)
+		r.Via, r.Link = n.peerHop(), PeeringName(h.ID)
 	default:
 		r.Blackhole = true
 	}
@@ -166,7 +181,7 @@ func comparePrefix(a, b netip.Prefix) int {
 	return cmp.Or(a.Addr().Compare(b.Addr()), cmp.Compare(a.Bits(), b.Bits()))
 }
 
-// reachesInternet says that any route of the subnet leads to the internet gateway.
+// reachesInternet says that any IPv4 route of the subnet leads to the internet gateway.
 func (v VPC) reachesInternet(s Subnet) bool {
-	return v.InternetGateway && slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet })
+	return v.InternetGateway && slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && !IPv4.excludes(r.To) })
 }

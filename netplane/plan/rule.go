@@ -11,7 +11,7 @@ import (
 func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
 	var out []string
 	for _, r := range rules {
-		match, err := r.match(ingress)
+		match, err := r.match(n.family, ingress)
 		if err != nil {
 			n.warn("%s: rule %s is skipped: %v", group, r.ID, err)
 			continue
@@ -69,7 +69,7 @@ func (r Rule) check() error {
 	case r.Protocol == 0:
 		// iptables takes 0 for all protocols, which is far more than was asked for.
 		return fmt.Errorf("protocol 0 cannot be matched")
-	case r.Protocol == ProtocolICMP:
+	case r.Protocol == ProtocolICMP || r.Protocol == ProtocolICMPv6:
 		// iptables takes type 255 for any.
 		if r.ICMPType < -1 || r.ICMPType > 254 || r.ICMPCode < -1 || r.ICMPCode > 255 {
 			return fmt.Errorf("invalid ICMP type %d code %d", r.ICMPType, r.ICMPCode)
@@ -97,8 +97,8 @@ func (r Rule) check() error {
 		return fmt.Errorf("invalid group ID %q", r.Group)
 	case peers == 0:
 		return fmt.Errorf("no source or destination")
-	case r.CIDR.IsValid() && !r.CIDR.Addr().Is4():
-		return fmt.Errorf("%s is not IPv4", r.CIDR)
+	case r.CIDR.Addr().Is4In6():
+		return fmt.Errorf("%s is an IPv4-mapped block", r.CIDR)
 	}
 	return nil
 }
@@ -110,9 +110,12 @@ func (r Rule) allPorts() bool {
 }
 
 // match renders the rule's matches as iptables-save does.
-func (r Rule) match(ingress bool) (string, error) {
+func (r Rule) match(f Family, ingress bool) (string, error) {
 	if err := r.check(); err != nil {
 		return "", err
+	}
+	if f.excludes(r.CIDR) {
+		return "", fmt.Errorf("%s is not %s", r.CIDR, f)
 	}
 	flag, side := "-d", "dst"
 	if ingress {
@@ -128,13 +131,13 @@ func (r Rule) match(ingress bool) (string, error) {
 		m += "-p tcp " + r.ports("tcp")
 	case ProtocolUDP:
 		m += "-p udp " + r.ports("udp")
-	case ProtocolICMP:
-		m += "-p icmp " + r.icmp()
+	case f.ICMP():
+		m += r.icmp(f)
 	default:
 		m += fmt.Sprintf("-p %d ", r.Protocol)
 	}
 	if set := cmp.Or(r.Group, r.PrefixList); set != "" {
-		m += fmt.Sprintf("-m set --match-set %s %s ", set, side)
+		m += fmt.Sprintf("-m set --match-set %s %s ", f.set(set), side)
 	}
 	return m, nil
 }
@@ -149,12 +152,16 @@ func (r Rule) ports(proto string) string {
 	return fmt.Sprintf("-m %s --dport %d:%d ", proto, r.FromPort, r.ToPort)
 }
 
-func (r Rule) icmp() string {
+func (r Rule) icmp(f Family) string {
+	protocol, byType := "-p icmp ", "-m icmp --icmp-type"
+	if f == IPv6 {
+		protocol, byType = "-p ipv6-icmp ", "-m icmp6 --icmpv6-type"
+	}
 	switch {
 	case r.ICMPType == -1:
-		return ""
+		return protocol
 	case r.ICMPCode == -1:
-		return fmt.Sprintf("-m icmp --icmp-type %d ", r.ICMPType)
+		return fmt.Sprintf("%s%s %d ", protocol, byType, r.ICMPType)
 	}
-	return fmt.Sprintf("-m icmp --icmp-type %d/%d ", r.ICMPType, r.ICMPCode)
+	return fmt.Sprintf("%s%s %d/%d ", protocol, byType, r.ICMPType, r.ICMPCode)
 }

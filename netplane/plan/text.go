@@ -34,6 +34,9 @@ func (n Namespace) write(b *strings.Builder) {
 	writeSysctls(b, n.Sysctls)
 	for _, s := range n.Sets {
 		fmt.Fprintf(b, "  set %s %s", s.Name, s.Type)
+		if s.Family == IPv6 {
+			b.WriteString(" inet6")
+		}
 		if s.Range.IsValid() {
 			fmt.Fprintf(b, " %s", s.Range)
 		}
@@ -44,9 +47,10 @@ func (n Namespace) write(b *strings.Builder) {
 	}
 	writeTables(b, "iptables", n.Tables)
 	writeTables(b, "ebtables", n.Bridge)
+	n.Guard6.write(b)
 	writeLinks(b, n.Links, n.Addresses, n.Routes, n.Neighbours)
 	for _, p := range n.RoutingRules {
-		fmt.Fprintf(b, "  rule iif %s lookup %d\n", p.Link, p.Table)
+		fmt.Fprintf(b, "  %s\n", p)
 	}
 	for _, p := range n.Ports {
 		fmt.Fprintf(b, "  port %s of %s in %s mac %s mtu %d", p.Name, p.ENI, p.Bridge, p.MAC, p.MTU)
@@ -70,7 +74,36 @@ func (x NATBox) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPC)
 	writeSysctls(b, x.Sysctls)
 	writeTables(b, "iptables", x.Tables)
-	writeLinks(b, []Link{x.Link}, []Address{{x.Link.Name, x.Address}}, []Route{x.Route}, []Neighbour{x.Router})
+	n := x.Network()
+	writeLinks(b, []Link{x.Link}, n.Addresses, n.Routes, n.Neighbours)
+}
+
+func (g *Guard6) write(b *strings.Builder) {
+	if g == nil {
+		return
+	}
+	b.WriteString("  nftables\n")
+	for _, br := range g.Bridges {
+		fmt.Fprintf(b, "    solicitations on %s are answered with %s\n", br, g.Router)
+	}
+	for _, o := range g.Owners {
+		fmt.Fprintf(b, "    %s has %s\n", o.Port, o.Prefix)
+	}
+	for _, port := range g.Unchecked {
+		fmt.Fprintf(b, "    %s is unchecked\n", port)
+	}
+	for _, h := range g.Hops {
+		fmt.Fprintf(b, "    next hop %s has mark %#x\n", h.Via, h.Mark)
+	}
+}
+
+// String describes the rule in the words of ip.
+func (r RoutingRule) String() string {
+	s := fmt.Sprintf("rule iif %s lookup %d", r.Link, r.Table)
+	if r.Family == IPv6 {
+		s += " (IPv6)"
+	}
+	return s
 }
 
 func (r HostNamespace) write(b *strings.Builder) {
@@ -102,6 +135,10 @@ func writeSysctls(b *strings.Builder, list []Sysctl) {
 
 func writeTables(b *strings.Builder, program string, tables []Table) {
 	for _, t := range tables {
+		program := program
+		if t.Family == IPv6 {
+			program = IPv6.Program()
+		}
 		fmt.Fprintf(b, "  %s %s\n", program, t.Name)
 		for _, c := range t.Chains {
 			fmt.Fprintf(b, "    %s %s\n", c.Name, c.Policy)
@@ -139,6 +176,8 @@ func (r Route) String() string {
 		s = "unreachable " + s
 	case r.Blackhole:
 		s = "blackhole " + s
+	case r.Throw:
+		s = "throw " + s
 	case r.Via.IsValid():
 		s += " via " + r.Via.String()
 	}

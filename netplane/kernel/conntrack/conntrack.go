@@ -19,9 +19,10 @@ import (
 
 // Numbers of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h that the library lacks.
 const (
-	ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode = 4, 5, 6
-	ctaCounterPackets, ctaCounterBytes                 = 1, 2
-	ctaTCPState                                        = 1
+	ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode       = 4, 5, 6
+	ctaProtoICMPv6ID, ctaProtoICMPv6Type, ctaProtoICMPv6Code = 7, 8, 9
+	ctaCounterPackets, ctaCounterBytes                       = 1, 2
+	ctaTCPState                                              = 1
 
 	statusSeenReply = 0x02
 	statusAssured   = 0x04
@@ -53,10 +54,10 @@ type Entry struct {
 	sent, answered Count
 }
 
-// List returns the table.
+// List returns the table, with both families.
 func List() ([]Entry, error) {
 	msgs, err := nlmsg.Retry(func() ([][]byte, error) {
-		return request(nl.IPCTNL_MSG_CT_GET, unix.NLM_F_DUMP).Execute(unix.NETLINK_NETFILTER, 0)
+		return request(nl.IPCTNL_MSG_CT_GET, unix.NLM_F_DUMP, unix.AF_UNSPEC).Execute(unix.NETLINK_NETFILTER, 0)
 	})
 	if err != nil {
 		return nil, fmt.Errorf("list tracked connections: %w", err)
@@ -103,7 +104,7 @@ func (e Entry) Forwarded() plan.Flow {
 
 // Delete ends the connection, unless it has ended already.
 func (e Entry) Delete() error {
-	req := request(nl.IPCTNL_MSG_CT_DELETE, unix.NLM_F_ACK)
+	req := request(nl.IPCTNL_MSG_CT_DELETE, unix.NLM_F_ACK, familyOf(e.Orig.Src))
 	req.AddData(nl.NewRtAttr(nl.CTA_TUPLE_ORIG|unix.NLA_F_NESTED, e.key))
 	if e.id != nil { // so that a successor with the same addresses is left alone
 		req.AddData(nl.NewRtAttr(nl.CTA_ID, e.id))
@@ -115,9 +116,16 @@ func (e Entry) Delete() error {
 	return err
 }
 
-func request(cmd, flags int) *nl.NetlinkRequest {
+func familyOf(a netip.AddrPort) uint8 {
+	if a.Addr().Is6() {
+		return unix.AF_INET6
+	}
+	return unix.AF_INET
+}
+
+func request(cmd, flags int, family uint8) *nl.NetlinkRequest {
 	req := nl.NewNetlinkRequest(unix.NFNL_SUBSYS_CTNETLINK<<8|cmd, flags)
-	req.AddData(&nl.Nfgenmsg{NfgenFamily: unix.AF_INET, Version: nl.NFNETLINK_V0})
+	req.AddData(&nl.Nfgenmsg{NfgenFamily: family, Version: nl.NFNETLINK_V0})
 	return req
 }
 
@@ -156,10 +164,14 @@ func parseTuple(b []byte) Tuple {
 		a, _ := netip.AddrFromSlice(nlmsg.Find(ip, address))
 		return netip.AddrPortFrom(a, uint16(field(port)))
 	}
+	src, dst, id, kind, code := nl.CTA_IP_V4_SRC, nl.CTA_IP_V4_DST, ctaProtoICMPID, ctaProtoICMPType, ctaProtoICMPCode
+	if nlmsg.Find(ip, nl.CTA_IP_V6_SRC) != nil {
+		src, dst, id, kind, code = nl.CTA_IP_V6_SRC, nl.CTA_IP_V6_DST, ctaProtoICMPv6ID, ctaProtoICMPv6Type, ctaProtoICMPv6Code
+	}
 	return Tuple{
 		Protocol: uint8(field(nl.CTA_PROTO_NUM)),
-		Src:      end(nl.CTA_IP_V4_SRC, nl.CTA_PROTO_SRC_PORT), Dst: end(nl.CTA_IP_V4_DST, nl.CTA_PROTO_DST_PORT),
-		ICMPID: uint16(field(ctaProtoICMPID)), ICMPType: uint8(field(ctaProtoICMPType)), ICMPCode: uint8(field(ctaProtoICMPCode)),
+		Src:      end(src, nl.CTA_PROTO_SRC_PORT), Dst: end(dst, nl.CTA_PROTO_DST_PORT),
+		ICMPID: uint16(field(id)), ICMPType: uint8(field(kind)), ICMPCode: uint8(field(code)),
 	}
 }
 

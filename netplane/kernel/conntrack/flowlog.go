@@ -153,7 +153,7 @@ func bindLog(f *os.File, group uint16) error {
 		req.AddData(nl.NewRtAttr(attr, value))
 		return req.Serialize()
 	}
-	mode := append(binary.BigEndian.AppendUint32(nil, 64), nfulnlCopyPacket, 0)
+	mode := append(binary.BigEndian.AppendUint32(nil, plan.RejectSize), nfulnlCopyPacket, 0)
 	for _, m := range [][]byte{config(nfulaCfgCmd, []byte{nfulnlCmdBind}), config(nfulaCfgMode, mode)} {
 		if _, err := f.Write(m); err != nil {
 			return err
@@ -168,20 +168,54 @@ func parseReject(m []byte) (r Reject, ok bool) {
 		return r, false
 	}
 	p := nlmsg.Find(m[nl.SizeofNfgenmsg:], nfulaPayload)
+	if len(p) >= 40 && p[0]>>4 == 6 {
+		return parseReject6(p), true
+	}
 	if len(p) < 20 || p[0]>>4 != 4 {
 		return r, false
 	}
 	head := int(p[0]&15) * 4
 	r.Protocol, r.Bytes = p[9], int(binary.BigEndian.Uint16(p[2:]))
+	var transport []byte
+	if first := binary.BigEndian.Uint16(p[6:])&0x1fff == 0; first && len(p) >= head { // a later fragment has no ports
+		transport = p[head:]
+	}
+	return r.between(netip.AddrFrom4([4]byte(p[12:16])), netip.AddrFrom4([4]byte(p[16:20])), transport), true
+}
+
+// parseReject6 reads the head of an IPv6 packet. If its extension headers are longer than the head, the last one
+// that was seen counts as the protocol.
+func parseReject6(p []byte) Reject {
+	r, rest := Reject{Protocol: p[6], Bytes: 40 + int(binary.BigEndian.Uint16(p[4:]))}, p[40:]
+	for len(rest) >= 8 {
+		size := 8
+		switch r.Protocol {
+		case unix.IPPROTO_HOPOPTS, unix.IPPROTO_ROUTING, unix.IPPROTO_DSTOPTS:
+			size += 8 * int(rest[1])
+		case unix.IPPROTO_FRAGMENT:
+			if binary.BigEndian.Uint16(rest[2:])>>3 != 0 { // a later fragment has no ports
+				size = len(rest)
+			}
+		default:
+			size = 0
+		}
+		if size == 0 {
+			break
+		}
+		r.Protocol, rest = rest[0], rest[min(size, len(rest)):]
+	}
+	return r.between(netip.AddrFrom16([16]byte(p[8:24])), netip.AddrFrom16([16]byte(p[24:40])), rest)
+}
+
+// between completes r with its addresses, and with the ports and flags that the transport header has.
+func (r Reject) between(src, dst netip.Addr, transport []byte) Reject {
 	var from, to uint16
-	first := binary.BigEndian.Uint16(p[6:])&0x1fff == 0 // a later fragment has no ports
-	if (r.Protocol == plan.ProtocolTCP || r.Protocol == plan.ProtocolUDP) && first && len(p) >= head+4 {
-		from, to = binary.BigEndian.Uint16(p[head:]), binary.BigEndian.Uint16(p[head+2:])
+	if (r.Protocol == plan.ProtocolTCP || r.Protocol == plan.ProtocolUDP) && len(transport) >= 4 {
+		from, to = binary.BigEndian.Uint16(transport), binary.BigEndian.Uint16(transport[2:])
 	}
-	if r.Protocol == plan.ProtocolTCP && first && len(p) >= head+14 {
-		r.TCPFlags = p[head+13]
+	if r.Protocol == plan.ProtocolTCP && len(transport) >= 14 {
+		r.TCPFlags = transport[13]
 	}
-	r.Src = netip.AddrPortFrom(netip.AddrFrom4([4]byte(p[12:16])), from)
-	r.Dst = netip.AddrPortFrom(netip.AddrFrom4([4]byte(p[16:20])), to)
-	return r, true
+	r.Src, r.Dst = netip.AddrPortFrom(src, from), netip.AddrPortFrom(dst, to)
+	return r
 }

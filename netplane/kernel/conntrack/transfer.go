@@ -8,6 +8,8 @@ import (
 
 	"github.com/vishvananda/netlink/nl"
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // Carried is a tracked connection of a guest that moves to another host: what that host's
@@ -29,17 +31,18 @@ type Carried struct {
 const (
 	ctaNATSrc, ctaNATDst             = 6, 13
 	ctaNATMinIP, ctaNATMaxIP         = 1, 2
+	ctaNATMinIPv6, ctaNATMaxIPv6     = 4, 5
 	ctaNATProto                      = 3
 	ctaPortMin, ctaPortMax           = 1, 2
 	ctaTCPFlagsOrig, ctaTCPFlagReply = 4, 5
 	tcpLiberal                       = 0x08 // windows are not checked: nobody knows them here
 )
 
-// Export returns the connections that one of the addresses takes part in, and that can be carried.
-func Export(of []netip.Addr) (out []Carried, err error) {
+// Export returns the connections that one of the addresses or delegated prefixes takes part in, and that can be carried.
+func Export(of []netip.Addr, delegated ...netip.Prefix) (out []Carried, err error) {
 	list, err := List()
 	for _, e := range list {
-		if c, ok := e.Carried(); ok && c.touches(of) {
+		if c, ok := e.Carried(); ok && c.touches(of, delegated) {
 			out = append(out, c)
 		}
 	}
@@ -48,10 +51,10 @@ func Export(of []netip.Addr) (out []Carried, err error) {
 
 // Import adds connections that came from another host. Only those of the addresses are
 // taken, and those that are known already stay as they are.
-func Import(of []netip.Addr, flows []Carried) error {
+func Import(of []netip.Addr, flows []Carried, delegated ...netip.Prefix) error {
 	var errs []error
 	for _, c := range flows {
-		if !c.valid() || !c.touches(of) {
+		if !c.valid() || !c.touches(of, delegated) {
 			continue
 		}
 		if err := c.Restore(); err != nil {
@@ -81,20 +84,25 @@ func (c *Carried) Restore() error {
 
 // touches reports whether it is a connection of one of the addresses.
 // Those with a host's own services end there.
-func (c *Carried) touches(of []netip.Addr) bool {
-	return !c.To.Addr().IsLinkLocalUnicast() &&
-		slices.ContainsFunc([]netip.AddrPort{c.From, c.To, c.ReplyFrom, c.ReplyTo}, func(a netip.AddrPort) bool { return slices.Contains(of, a.Addr()) })
+func (c *Carried) touches(of []netip.Addr, delegated []netip.Prefix) bool {
+	if c.To.Addr().IsLinkLocalUnicast() || plan.Services6.Contains(c.To.Addr()) {
+		return false
+	}
+	return slices.ContainsFunc([]netip.AddrPort{c.From, c.To, c.ReplyFrom, c.ReplyTo}, func(a netip.AddrPort) bool {
+		return slices.Contains(of, a.Addr()) || slices.ContainsFunc(delegated, func(p netip.Prefix) bool { return p.Contains(a.Addr()) })
+	})
 }
 
 func (c *Carried) valid() bool {
+	otherFamily := func(a netip.AddrPort) bool { return a.Addr().BitLen() != c.From.Addr().BitLen() }
 	return (c.Protocol == unix.IPPROTO_TCP || c.Protocol == unix.IPPROTO_UDP) &&
-		c.From.Addr().Is4() && c.To.Addr().Is4() && c.ReplyFrom.Addr().Is4() && c.ReplyTo.Addr().Is4()
+		c.From.IsValid() && !slices.ContainsFunc([]netip.AddrPort{c.To, c.ReplyFrom, c.ReplyTo}, otherFamily)
 }
 
 // request makes the connection as if it had begun here. The kernel takes the
 // original direction, and the translation in attributes beside it.
 func (c *Carried) request() *nl.NetlinkRequest {
-	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK)
+	req := request(nl.IPCTNL_MSG_CT_NEW, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK, familyOf(c.From))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_ORIG, c.Protocol, c.From, c.To))
 	req.AddData(tupleAttr(nl.CTA_TUPLE_REPLY, c.Protocol, c.To, c.From))
 	if c.ReplyFrom != c.To {
@@ -119,8 +127,12 @@ func (c *Carried) request() *nl.NetlinkRequest {
 func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
 	t := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
 	ip := t.AddRtAttr(nl.CTA_TUPLE_IP|unix.NLA_F_NESTED, nil)
-	ip.AddRtAttr(nl.CTA_IP_V4_SRC, from.Addr().AsSlice())
-	ip.AddRtAttr(nl.CTA_IP_V4_DST, to.Addr().AsSlice())
+	src, dst := nl.CTA_IP_V4_SRC, nl.CTA_IP_V4_DST
+	if from.Addr().Is6() {
+		src, dst = nl.CTA_IP_V6_SRC, nl.CTA_IP_V6_DST
+	}
+	ip.AddRtAttr(src, from.Addr().AsSlice())
+	ip.AddRtAttr(dst, to.Addr().AsSlice())
 	proto := t.AddRtAttr(nl.CTA_TUPLE_PROTO|unix.NLA_F_NESTED, nil)
 	proto.AddRtAttr(nl.CTA_PROTO_NUM, []byte{protocol})
 	proto.AddRtAttr(nl.CTA_PROTO_SRC_PORT, be16(from.Port()))
@@ -130,8 +142,12 @@ func tupleAttr(kind int, protocol uint8, from, to netip.AddrPort) *nl.RtAttr {
 
 func natAttr(kind int, to netip.AddrPort) *nl.RtAttr {
 	n := nl.NewRtAttr(kind|unix.NLA_F_NESTED, nil)
-	n.AddRtAttr(ctaNATMinIP, to.Addr().AsSlice())
-	n.AddRtAttr(ctaNATMaxIP, to.Addr().AsSlice())
+	first, last := ctaNATMinIP, ctaNATMaxIP
+	if to.Addr().Is6() {
+		first, last = ctaNATMinIPv6, ctaNATMaxIPv6
+	}
+	n.AddRtAttr(first, to.Addr().AsSlice())
+	n.AddRtAttr(last, to.Addr().AsSlice())
 	p := n.AddRtAttr(ctaNATProto|unix.NLA_F_NESTED, nil)
 	p.AddRtAttr(ctaPortMin, be16(to.Port()))
 	p.AddRtAttr(ctaPortMax, be16(to.Port()))

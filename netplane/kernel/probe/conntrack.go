@@ -27,14 +27,14 @@ type tuple struct {
 
 func (p Packet) tuple() tuple {
 	t := tuple{uint8(p.Protocol), netip.AddrPortFrom(p.Source, uint16(p.SourcePort)), netip.AddrPortFrom(p.Destination, uint16(p.Port))}
-	if p.Protocol == plan.ProtocolICMP {
+	if isEcho(p.Protocol) {
 		t.dst = netip.AddrPortFrom(p.Destination, 0)
 	}
 	return t
 }
 
 func tupleOf(t conntrack.Tuple) tuple {
-	if t.Protocol == plan.ProtocolICMP {
+	if isEcho(int(t.Protocol)) {
 		t.Src = netip.AddrPortFrom(t.Src.Addr(), t.ICMPID)
 	}
 	return tuple{t.Protocol, t.Src, t.Dst}

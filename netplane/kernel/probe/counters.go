@@ -112,15 +112,15 @@ func targetOf(rule string) string {
 }
 
 // countersOf reads the filters' counters of namespaces, in iptables-save's words.
-func countersOf(ctx context.Context, list []plan.Namespace) (out [][]savedChain, err error) {
+func countersOf(ctx context.Context, f plan.Family, list []plan.Namespace) (out [][]savedChain, err error) {
 	for _, n := range list {
 		var text []byte
 		err := netns.In(n.Name, func() (err error) {
-			text, err = exec.CommandContext(ctx, "iptables-save", "-c").Output()
+			text, err = exec.CommandContext(ctx, f.Program()+"-save", "-c").Output()
 			return err
 		})
 		if err != nil {
-			return nil, fmt.Errorf("iptables-save in %s: %w", n.Name, err)
+			return nil, fmt.Errorf("%s-save in %s: %w", f.Program(), n.Name, err)
 		}
 		out = append(out, parseCounters(bytes.NewReader(text)))
 	}

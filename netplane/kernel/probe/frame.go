@@ -1,9 +1,12 @@
 package probe
 
 import (
+	"cmp"
 	"encoding/binary"
 	"math/rand/v2"
 	"net"
+	"net/netip"
+	"slices"
 
 	"golang.org/x/sys/unix"
 
@@ -12,33 +15,44 @@ import (
 
 // frame is the probe on the wire.
 func (p Packet) frame(to, from net.HardwareAddr) []byte {
-	src, dst := p.Source.As4(), p.Destination.As4()
-	payload := p.segment()
-	ip := []byte{0x45, 0}
-	ip = binary.BigEndian.AppendUint16(ip, uint16(20+len(payload)))
-	ip = binary.BigEndian.AppendUint16(ip, uint16(rand.Uint32()))
-	ip = append(ip, 0x40, 0, 64, byte(p.Protocol), 0, 0) // don't fragment, 64 hops, checksum
-	ip = append(append(ip, src[:]...), dst[:]...)
-	binary.BigEndian.PutUint16(ip[10:], checksum(ip))
-
-	pseudo := append(append([]byte{}, src[:]...), dst[:]...)
-	pseudo = append(pseudo, 0, byte(p.Protocol))
-	pseudo = binary.BigEndian.AppendUint16(pseudo, uint16(len(payload)))
+	addresses, payload := slices.Concat(p.Source.AsSlice(), p.Destination.AsSlice()), p.segment()
+	// The fields of IPv6's pseudo-header have other sizes, but the same sum.
+	pseudo := binary.BigEndian.AppendUint16(slices.Concat(addresses, []byte{0, byte(p.Protocol)}), uint16(len(payload)))
+	sum := checksum(append(pseudo, payload...))
 	switch p.Protocol {
 	case plan.ProtocolTCP:
-		binary.BigEndian.PutUint16(payload[16:], checksum(append(pseudo, payload...)))
+		binary.BigEndian.PutUint16(payload[16:], sum)
 	case plan.ProtocolUDP:
-		sum := checksum(append(pseudo, payload...))
-		if sum == 0 { // which would say that there is none
-			sum = 0xffff
-		}
-		binary.BigEndian.PutUint16(payload[6:], sum)
+		binary.BigEndian.PutUint16(payload[6:], cmp.Or(sum, 0xffff)) // 0 would say that there is none
 	case plan.ProtocolICMP:
 		binary.BigEndian.PutUint16(payload[2:], checksum(payload))
+	case plan.ProtocolICMPv6:
+		binary.BigEndian.PutUint16(payload[2:], sum)
 	}
-	f := append(append([]byte{}, to...), from...)
-	f = binary.BigEndian.AppendUint16(f, unix.ETH_P_IP)
-	return append(append(f, ip...), payload...)
+	const hops = 64
+	if p.Source.Is6() {
+		ip := binary.BigEndian.AppendUint16([]byte{0x60, 0, 0, 0}, uint16(len(payload)))
+		return slices.Concat(to, from, binary.BigEndian.AppendUint16(nil, unix.ETH_P_IPV6), ip, []byte{byte(p.Protocol), hops}, addresses, payload)
+	}
+	ip := binary.BigEndian.AppendUint16([]byte{0x45, 0}, uint16(20+len(payload)))
+	ip = binary.BigEndian.AppendUint16(ip, uint16(rand.Uint32()))
+	ip = append(ip, 0x40, 0, hops, byte(p.Protocol), 0, 0) // don't fragment, and room for the checksum
+	ip = append(ip, addresses...)
+	binary.BigEndian.PutUint16(ip[10:], checksum(ip))
+	return slices.Concat(to, from, binary.BigEndian.AppendUint16(nil, unix.ETH_P_IP), ip, payload)
+}
+
+// echoRequests are the types of an echo request, by protocol.
+var echoRequests = map[int]byte{plan.ProtocolICMP: 8, plan.ProtocolICMPv6: 128}
+
+func isEcho(protocol int) bool { return echoRequests[protocol] != 0 }
+
+// protocolTo returns the protocol to use for a destination: an echo request is in the ICMP of its family.
+func protocolTo(destination netip.Addr, protocol int) int {
+	if isEcho(protocol) {
+		return plan.FamilyOf(destination).ICMP()
+	}
+	return protocol
 }
 
 // segment is what IP carries, without its checksum: a TCP SYN, an empty UDP datagram, or
@@ -46,8 +60,8 @@ func (p Packet) frame(to, from net.HardwareAddr) []byte {
 func (p Packet) segment() []byte {
 	var s []byte
 	switch p.Protocol {
-	case plan.ProtocolICMP:
-		s = binary.BigEndian.AppendUint16([]byte{8, 0, 0, 0}, uint16(p.SourcePort))
+	case plan.ProtocolICMP, plan.ProtocolICMPv6:
+		s = binary.BigEndian.AppendUint16([]byte{echoRequests[p.Protocol], 0, 0, 0}, uint16(p.SourcePort))
 		return binary.BigEndian.AppendUint16(s, 1)
 	case plan.ProtocolUDP:
 		s = binary.BigEndian.AppendUint16(s, uint16(p.SourcePort))

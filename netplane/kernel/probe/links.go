@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/netip"
 	"os"
+	"slices"
 	"sync"
 
 	"golang.org/x/net/bpf"
@@ -18,22 +19,21 @@ import (
 // linkFilter is what of a namespace's packets may be a probe. Only it comes to us, however
 // much else passes.
 type linkFilter struct {
+	family                plan.Family
 	protocol, port        int
 	sources, destinations []netip.Addr // sources may be nil, for any
 }
 
-// Offsets in a frame whose IPv4 header has no options, as a probe's.
-const (
-	atType     = 12
-	atVersion  = 14
-	atFragment = 20
-	atProtocol = 23
-	atSource   = 26
-	atDest     = 30
-	atPorts    = 34 // of ICMP: the type
-	atFlags    = 47 // of TCP
-	leastFrame = 42
-)
+// layout has the offsets in a frame without IPv4 options or IPv6 extension headers, as a probe is.
+type layout struct {
+	protocol, source, destination, transport uint32
+	addressSize                              uint32
+}
+
+var layouts = [...]layout{plan.IPv4: {23, 26, 30, 34, 4}, plan.IPv6: {20, 22, 38, 54, 16}}
+
+// Offsets of the Ethernet type and of IPv4 fields in a frame, and of the flags in a TCP header.
+const atType, atVersion, atFragment, atTCPFlags = 12, 14, 20, 13
 
 // program is the filter as the kernel runs it.
 func (f linkFilter) program() ([]bpf.RawInstruction, error) {
@@ -46,47 +46,56 @@ func (f linkFilter) program() ([]bpf.RawInstruction, error) {
 		}
 		p = append(p, bpf.RetConstant{Val: 0})
 	}
-	addresses := func(list []netip.Addr) (out []uint32) {
-		for _, a := range list {
-			b := a.As4()
-			out = append(out, binary.BigEndian.Uint32(b[:]))
-		}
-		return out
-	}
 	const all = 0xffffffff
-	need(atType, 2, all, unix.ETH_P_IP)
-	need(atVersion, 1, all, 0x45)
-	need(atFragment, 2, 0x1fff, 0)
-	need(atProtocol, 1, all, uint32(f.protocol))
-	need(atDest, 4, all, addresses(f.destinations)...)
-	if f.sources != nil {
-		need(atSource, 4, all, addresses(f.sources)...)
+	at := layouts[f.family]
+	// needAddress compares the last four bytes. The caller compares whole addresses.
+	needAddress := func(offset uint32, list []netip.Addr) {
+		var values []uint32
+		for _, a := range list {
+			b := a.As16()
+			values = append(values, binary.BigEndian.Uint32(b[12:]))
+		}
+		need(offset+at.addressSize-4, 4, all, values...)
 	}
-	switch f.protocol {
-	case plan.ProtocolICMP:
-		need(atPorts, 1, all, 8)
-	case plan.ProtocolTCP:
-		need(atPorts+2, 2, all, uint32(f.port))
-		need(atFlags, 1, 0x12, 2) // SYN without ACK
+	if f.family == plan.IPv6 {
+		need(atType, 2, all, unix.ETH_P_IPV6)
+	} else {
+		need(atType, 2, all, unix.ETH_P_IP)
+		need(atVersion, 1, all, 0x45)
+		need(atFragment, 2, 0x1fff, 0)
+	}
+	need(at.protocol, 1, all, uint32(f.protocol))
+	needAddress(at.destination, f.destinations)
+	if f.sources != nil {
+		needAddress(at.source, f.sources)
+	}
+	switch {
+	case isEcho(f.protocol):
+		need(at.transport, 1, all, uint32(echoRequests[f.protocol]))
+	case f.protocol == plan.ProtocolTCP:
+		need(at.transport+2, 2, all, uint32(f.port))
+		need(at.transport+atTCPFlags, 1, 0x12, 2) // SYN without ACK
 	default:
-		need(atPorts+2, 2, all, uint32(f.port))
+		need(at.transport+2, 2, all, uint32(f.port))
 	}
 	return bpf.Assemble(append(p, bpf.RetConstant{Val: 128}))
 }
 
 // sightingOf reads a frame that the filter let pass.
 func (f linkFilter) sightingOf(frame []byte) (s Sighting, ok bool) {
-	if len(frame) < leastFrame {
+	at := layouts[f.family]
+	if len(frame) < int(at.transport)+8 {
 		return s, false
 	}
-	port := func(at int) uint16 { return binary.BigEndian.Uint16(frame[at:]) }
-	from, to := port(atPorts), port(atPorts+2)
-	if f.protocol == plan.ProtocolICMP {
-		from, to = port(atPorts+4), 0 // the echo's id
+	port := func(offset uint32) uint16 { return binary.BigEndian.Uint16(frame[at.transport+offset:]) }
+	from, to := port(0), port(2)
+	if isEcho(f.protocol) {
+		from, to = port(4), 0 // the echo's id
 	}
-	s.Source = netip.AddrPortFrom(netip.AddrFrom4([4]byte(frame[atSource:])), from)
-	s.Destination = netip.AddrPortFrom(netip.AddrFrom4([4]byte(frame[atDest:])), to)
-	return s, true
+	source, _ := netip.AddrFromSlice(frame[at.source:][:at.addressSize])
+	destination, _ := netip.AddrFromSlice(frame[at.destination:][:at.addressSize])
+	s.Source, s.Destination = netip.AddrPortFrom(source, from), netip.AddrPortFrom(destination, to)
+	return s, slices.Contains(f.destinations, destination) && (f.sources == nil || slices.Contains(f.sources, source))
 }
 
 // linkWatch sees packets on all links of a namespace, in the order of their coming. It sees

@@ -26,7 +26,7 @@ type Packet struct {
 	VPC, ENI    string
 	Source      netip.Addr // one of the interface's
 	Destination netip.Addr
-	Protocol    int // TCP, UDP or ICMP, which is an echo request
+	Protocol    int // TCP, UDP, or ICMP or ICMPv6, which is an echo request
 	SourcePort  int // the first one to try; one that is in use is passed over
 	Port        int
 	Others      []string // further VPCs that it may come to on this host
@@ -89,23 +89,28 @@ func Send(ctx context.Context, p Packet, n plan.Namespace, others []plan.Namespa
 	if !ok {
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, ErrNoInterface)
 	}
-	if !slices.ContainsFunc(from.Addresses(), func(a plan.PrivateAddress) bool { return a.IP == p.Source }) {
+	if !from.Has(p.Source) {
 		return out, fmt.Errorf("probe from %s: the interface does not have the address %s", p.ENI, p.Source)
 	}
+	family := plan.FamilyOf(p.Source)
+	if family != plan.FamilyOf(p.Destination) {
+		return out, fmt.Errorf("probe from %s: %s and %s are not of the same IP version", p.ENI, p.Source, p.Destination)
+	}
+	p.Protocol = protocolTo(p.Destination, p.Protocol)
 	to := nextHop(n, from, p.Destination)
 	if to == nil {
 		out.Unsent = fmt.Sprintf("a guest in %s gets no ARP reply for %s", from.SubnetID, p.Destination)
 		return out, nil
 	}
 	watched := append([]plan.Namespace{n}, others...)
-	before, err := countersOf(ctx, watched)
+	before, err := countersOf(ctx, family, watched)
 	if err != nil {
 		return out, err
 	}
 	if err := netns.In(n.Name, func() error { return send(ctx, p, n, from, to, watched, do, &out) }); err != nil {
 		return out, fmt.Errorf("probe from %s: %w", p.ENI, err)
 	}
-	after, err := countersOf(ctx, watched)
+	after, err := countersOf(ctx, family, watched)
 	for i, w := range watched {
 		out.Moved = append(out.Moved, movedCounters(w.VPCID, before[i], after[i])...)
 	}
@@ -123,6 +128,9 @@ func interfaceOf(n plan.Namespace, id string) (plan.Interface, bool) {
 // nextHop is the MAC that a guest would send to: the neighbour's that has the address,
 // the router's, or nil where nobody answers.
 func nextHop(n plan.Namespace, from plan.Interface, to netip.Addr) net.HardwareAddr {
+	if to.Is6() { // always routed
+		return plan.RouterMAC(n.VPCID)
+	}
 	bridge := plan.BridgeName(from.SubnetID)
 	for _, nb := range n.Neighbours {
 		if nb.Link == bridge && nb.IP == to {
@@ -165,7 +173,7 @@ func send(ctx context.Context, p Packet, n plan.Namespace, from plan.Interface, 
 	}
 	defer w.close()
 	defer close(done)
-	err = do(fmt.Sprintf("send a probe from %s:%d to %s:%d in %s", p.Source, port, p.Destination, p.Port, n.Name), func() error {
+	err = do(fmt.Sprintf("send a probe from %s to %s in %s", p.tuple().src, netip.AddrPortFrom(p.Destination, uint16(p.Port)), n.Name), func() error {
 		return sendFrame(far, p.frame(to, from.MAC))
 	})
 	if err != nil {

@@ -77,6 +77,10 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 	if !ok {
 		return nil, fmt.Errorf("watch for a probe to %s: %w", of.ENI, ErrNoInterface)
 	}
+	if len(of.Destinations) == 0 {
+		return nil, fmt.Errorf("watch for a probe to %s: no destination", of.ENI)
+	}
+	of.Protocol = protocolTo(of.Destinations[0], of.Protocol)
 	w := &Watching{tap: plan.TapName(prefix, of.ENI), of: of, vpc: n, counted: []plan.Namespace{n}, more: make(chan struct{}, 1)}
 	places, from := placesOf([]plan.Namespace{n}), of.Sources
 	if i.NAT {
@@ -92,24 +96,26 @@ func Start(ctx context.Context, of Watch, n plan.Namespace, prefix string) (*Wat
 		}
 	}
 	var err error
-	if w.before, err = countersOf(ctx, w.counted); err != nil {
+	if w.before, err = countersOf(ctx, w.family(), w.counted); err != nil {
 		return nil, err
 	}
 	if w.tracked, err = watchTracked(places, w.matches, w.track); err != nil {
 		return nil, err
 	}
-	if w.links, err = watchLinks(n.Name, linkFilter{of.Protocol, of.Port, from, of.Destinations}, w.sighted); err != nil {
+	if w.links, err = watchLinks(n.Name, linkFilter{w.family(), of.Protocol, of.Port, from, of.Destinations}, w.sighted); err != nil {
 		w.tracked.close()
 		return nil, fmt.Errorf("watch for a probe in %s: %w", n.Name, err)
 	}
 	return w, nil
 }
 
+func (w *Watching) family() plan.Family { return plan.FamilyOf(w.of.Destinations[0]) }
+
 // matches says whether a connection may be the probe's: its source's port is not known
 // before it is sent.
 func (w *Watching) matches(t tuple) bool {
 	port := w.of.Port
-	if w.of.Protocol == plan.ProtocolICMP {
+	if isEcho(w.of.Protocol) {
 		port = 0
 	}
 	return int(t.protocol) == w.of.Protocol && int(t.dst.Port()) == port && slices.Contains(w.of.Destinations, t.dst.Addr()) &&
@@ -165,7 +171,7 @@ func (w *Watching) End(ctx context.Context, port int) (WatchResult, error) {
 		case <-w.more:
 		}
 	}
-	after, err := countersOf(ctx, w.counted)
+	after, err := countersOf(ctx, w.family(), w.counted)
 	if err != nil {
 		return out, errors.Join(err, forget(of))
 	}

@@ -1,0 +1,270 @@
+package kernel
+
+import (
+	"encoding/binary"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+
+	"github.com/google/nftables"
+	"github.com/google/nftables/expr"
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// This file writes a plan.Guard6 as three nftables tables. netplane/plan/DESIGN.md explains them.
+
+// Offsets in an IPv6 packet without extension headers.
+const (
+	atPayloadLength, atNextHeader, atHopLimit = 4, 6, 7
+	atSource6, atDestination6, atPayload6     = 8, 24, 40
+)
+
+// Offsets in a neighbour solicitation or advertisement (RFC 4861).
+const atChecksum, atFlags, atTarget, atOption = 2, 4, 8, 24
+
+// ICMPv6 types.
+const routerSolicitation, neighbourSolicitation, neighbourAdvertisement = 133, 135, 136
+
+// The sets of the bridge table.
+const (
+	setAddresses = "addresses" // port . address
+	setPrefixes  = "prefixes"  // port . first address of a delegated prefix
+	setUnchecked = "unchecked" // port
+)
+
+// applyGuard6 writes the address checks and the marks for next hops. A nil guard removes them.
+func (k *Kernel) applyGuard6(namespace string, g *plan.Guard6) error {
+	return k.applyNFTables(namespace, addressCheckTable(g), hopTable(g))
+}
+
+// applyResponder writes the chains that answer neighbour solicitations. Their bridges must exist. A nil guard removes them.
+func (k *Kernel) applyResponder(namespace string, g *plan.Guard6) error {
+	t := nftTable{family: nftables.TableFamilyNetdev}
+	if g != nil {
+		for _, name := range g.Bridges {
+			bridge, err := netlink.LinkByName(name)
+			if err != nil {
+				return fmt.Errorf("bridge %s: %w", name, err)
+			}
+			t.chains = append(t.chains, responderChain(name, bridge.Attrs().Index, g.Router))
+		}
+	}
+	return k.applyNFTables(namespace, t)
+}
+
+// addressCheckTable sees every frame before br_netfilter does, so it checks each fragment, and conntrack never sees
+// a forged source. Whatever no rule accepts is dropped, so extension headers cannot hide anything from it.
+func addressCheckTable(g *plan.Guard6) nftTable {
+	t := nftTable{family: nftables.TableFamilyBridge}
+	if g == nil {
+		return t
+	}
+	addresses, prefixes, unchecked := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	for _, o := range g.Owners {
+		key := portKey(o.Port) + string(o.Prefix.Addr().AsSlice())
+		if o.Prefix.IsSingleIP() {
+			addresses[key] = true
+		} else {
+			prefixes[key] = true
+		}
+	}
+	for _, port := range g.Unchecked {
+		unchecked[portKey(port)] = true
+	}
+	pair := nftables.MustConcatSetType(nftables.TypeIFName, nftables.TypeIP6Addr)
+	t.sets = []nftSet{{setAddresses, pair, addresses}, {setPrefixes, pair, prefixes}, {setUnchecked, nftables.TypeIFName, unchecked}}
+
+	const priority = -200 // after ebtables' nat table, before br_netfilter
+	accept, drop := verdict(expr.VerdictAccept, ""), verdict(expr.VerdictDrop, "")
+	linkLocal := addressIn(atSource6, netip.MustParsePrefix("fe80::/10"))
+	notToRouter := []expr.Any{load(1, expr.PayloadBaseLLHeader, 0, 6), &expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: g.Router}}
+	t.chains = []nftChain{
+		{name: "prerouting", hook: nftables.ChainHookPrerouting, priority: priority, rules: []nftRule{
+			rule("IPv6 from "+g.Taps+"*", isIPv6(), portBegins(expr.MetaKeyIIFNAME, g.Taps), verdict(expr.VerdictGoto, "source")),
+		}},
+		{name: "discovery", rules: []nftRule{
+			rule("neighbour solicitation", isICMPv6(neighbourSolicitation), accept),
+			rule("router solicitation", isICMPv6(routerSolicitation), accept),
+			rule("DHCPv6 request", linkLocal, header(atDestination6, plan.DHCPServers6.AsSlice()...),
+				header(atNextHeader, unix.IPPROTO_UDP), header(atPayload6+2, be16(547)...), accept),
+			rule("other", drop),
+		}},
+		{name: "source", rules: []nftRule{
+			// br_netfilter confirms the conntrack entry of a multicast frame before any filter has seen it.
+			rule("not to "+g.Router.String(), notToRouter, verdict(expr.VerdictGoto, "discovery")),
+			rule("own address", owns(expr.MetaKeyIIFNAME, atSource6, setAddresses), accept),
+			rule("own prefix", owns(expr.MetaKeyIIFNAME, atSource6, setPrefixes), accept),
+			rule("link-local", linkLocal, verdict(expr.VerdictGoto, "discovery")),
+			rule("services identify callers by address", addressIn(atDestination6, plan.Services6), drop),
+			rule("no source check", portIn(expr.MetaKeyIIFNAME, setUnchecked), accept),
+			rule("forged", drop),
+		}},
+		{name: "forward", hook: nftables.ChainHookForward, priority: priority, rules: []nftRule{
+			rule("IPv6 from tunnels", isIPv6(), portBegins(expr.MetaKeyIIFNAME, "vx-"), verdict(expr.VerdictGoto, "destination")),
+			rule("other IPv6 must be routed", isIPv6(), drop),
+		}},
+		{name: "destination", rules: []nftRule{
+			rule("own address", owns(expr.MetaKeyOIFNAME, atDestination6, setAddresses), accept),
+			rule("own prefix", owns(expr.MetaKeyOIFNAME, atDestination6, setPrefixes), accept),
+			rule("no destination check", portIn(expr.MetaKeyOIFNAME, setUnchecked), accept),
+			rule("misdirected", drop),
+		}},
+	}
+	return t
+}
+
+// hopTable marks packets by their next hop while they cross ip6tables' FORWARD. The mark is removed afterwards,
+// because a tunnel would pass it on to the host's policy routing.
+func hopTable(g *plan.Guard6) nftTable {
+	t := nftTable{family: nftables.TableFamilyIPv6}
+	if g == nil || len(g.Hops) == 0 {
+		return t
+	}
+	setMark := func(mark int) []expr.Any {
+		return []expr.Any{
+			&expr.Immediate{Register: 1, Data: binary.NativeEndian.AppendUint32(nil, uint32(mark))},
+			&expr.Meta{Key: expr.MetaKeyMARK, SourceRegister: true, Register: 1},
+		}
+	}
+	mark := nftChain{name: "set-mark", hook: nftables.ChainHookForward, priority: -150}
+	for _, h := range g.Hops {
+		via := []expr.Any{&expr.Rt{Register: 1, Key: expr.RtNexthop6}, equals(h.Via.AsSlice())}
+		mark.rules = append(mark.rules, rule(fmt.Sprintf("%s is %#x", h.Via, h.Mark), via, setMark(h.Mark)))
+	}
+	t.chains = []nftChain{mark, {name: "clear-mark", hook: nftables.ChainHookForward, priority: 150, rules: []nftRule{rule("clear", setMark(0))}}}
+	return t
+}
+
+// responderChain turns each well-formed neighbour solicitation on a bridge into the router's advertisement, and sends
+// it back to the asker's MAC. It keeps no state. Duplicate address detection, whose source is ::, gets no answer.
+func responderChain(bridge string, index int, router net.HardwareAddr) nftChain {
+	solicitation := slices.Concat(isIPv6(), isICMPv6(neighbourSolicitation))
+	valid := slices.Concat(solicitation, header(atHopLimit, 255), header(atPayload6+1, 0), []expr.Any{
+		load(1, expr.PayloadBaseNetworkHeader, atSource6, 16),
+		&expr.Cmp{Op: expr.CmpOpNeq, Register: 1, Data: make([]byte, 16)},
+	})
+	const sourceOption, targetOption = 1, 2 // link-layer addresses, 8 bytes long
+	hasOption := slices.Concat(header(atPayloadLength, be16(atOption+8)...), header(atPayload6+atOption, sourceOption, 1))
+	setOption := setICMPv6(atOption, slices.Concat([]byte{targetOption, 1}, router)...)
+	answer := answerSolicitation(index, router)
+	// A bridge that was created again has another index, so its chain is written again.
+	comment := fmt.Sprintf("answer with %s on device %d", router, index)
+	return nftChain{name: bridge, hook: nftables.ChainHookIngress, device: bridge, rules: []nftRule{
+		rule(comment, valid, hasOption, setOption, answer),
+		rule(comment+", without an option", valid, header(atPayloadLength, be16(atOption)...), answer),
+		rule("other solicitations", solicitation, verdict(expr.VerdictDrop, "")),
+	}}
+}
+
+// answerSolicitation rewrites the packet, sends a copy to the device, and drops the original.
+func answerSolicitation(device int, router net.HardwareAddr) []expr.Any {
+	const source, destination, target = 2, 3, 4 // registers
+	const network, transport, link = expr.PayloadBaseNetworkHeader, expr.PayloadBaseTransportHeader, expr.PayloadBaseLLHeader
+	const routerSolicitedOverride = 0xe0
+	return slices.Concat(
+		setICMPv6(0, neighbourAdvertisement, 0),
+		setICMPv6(atFlags, routerSolicitedOverride, 0, 0, 0),
+		[]expr.Any{
+			load(source, network, atSource6, 16),
+			load(destination, network, atDestination6, 16),
+			load(target, transport, atTarget, 16),
+			// The checksum covers both addresses, and among them the target replaces the old destination. The library
+			// cannot ask the kernel to adjust it for that, so the same replacement is made once in the target field.
+			store(destination, transport, atTarget, 16),
+			storeICMPv6(target, atTarget, 16),
+			store(target, network, atSource6, 16),
+			store(source, network, atDestination6, 16),
+
+			load(1, link, 6, 6),
+			store(1, link, 0, 6),
+			&expr.Immediate{Register: 1, Data: router},
+			store(1, link, 6, 6),
+
+			&expr.Immediate{Register: 1, Data: binary.NativeEndian.AppendUint32(nil, uint32(device))},
+			&expr.Dup{RegDev: 1, IsRegDevSet: true},
+		},
+		verdict(expr.VerdictDrop, ""))
+}
+
+func rule(comment string, parts ...[]expr.Any) nftRule {
+	return nftRule{comment, slices.Concat(parts...)}
+}
+
+func verdict(kind expr.VerdictKind, chain string) []expr.Any {
+	return []expr.Any{&expr.Verdict{Kind: kind, Chain: chain}}
+}
+
+// equals compares register 1.
+func equals(value []byte) expr.Any { return &expr.Cmp{Op: expr.CmpOpEq, Register: 1, Data: value} }
+
+func load(register uint32, base expr.PayloadBase, offset, size uint32) expr.Any {
+	return &expr.Payload{DestRegister: register, Base: base, Offset: offset, Len: size}
+}
+
+// store writes a register into the packet, and leaves checksums as they are.
+func store(register uint32, base expr.PayloadBase, offset, size uint32) *expr.Payload {
+	return &expr.Payload{OperationType: expr.PayloadWrite, SourceRegister: register, Base: base, Offset: offset, Len: size}
+}
+
+// storeICMPv6 writes a register into the ICMPv6 message, and adjusts its checksum.
+func storeICMPv6(register, offset, size uint32) expr.Any {
+	e := store(register, expr.PayloadBaseTransportHeader, offset, size)
+	e.CsumType, e.CsumOffset = expr.CsumTypeInet, atChecksum
+	return e
+}
+
+func setICMPv6(offset uint32, value ...byte) []expr.Any {
+	return []expr.Any{&expr.Immediate{Register: 1, Data: value}, storeICMPv6(1, offset, uint32(len(value)))}
+}
+
+// header matches bytes at an offset from the start of the IPv6 header.
+func header(offset uint32, value ...byte) []expr.Any {
+	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, uint32(len(value))), equals(value)}
+}
+
+func isIPv6() []expr.Any {
+	return []expr.Any{&expr.Meta{Key: expr.MetaKeyPROTOCOL, Register: 1}, equals(be16(unix.ETH_P_IPV6))}
+}
+
+// isICMPv6 matches only messages that directly follow the IPv6 header.
+func isICMPv6(kind byte) []expr.Any {
+	return slices.Concat(header(atNextHeader, unix.IPPROTO_ICMPV6), header(atPayload6, kind))
+}
+
+func mask(register uint32, bits int) expr.Any {
+	return &expr.Bitwise{SourceRegister: register, DestRegister: register, Len: 16, Mask: net.CIDRMask(bits, 128), Xor: make([]byte, 16)}
+}
+
+func addressIn(offset uint32, p netip.Prefix) []expr.Any {
+	return []expr.Any{load(1, expr.PayloadBaseNetworkHeader, offset, 16), mask(1, p.Bits()), equals(p.Addr().AsSlice())}
+}
+
+func portBegins(port expr.MetaKey, prefix string) []expr.Any {
+	return []expr.Any{&expr.Meta{Key: port, Register: 1}, equals([]byte(prefix))}
+}
+
+func portIn(port expr.MetaKey, set string) []expr.Any {
+	return []expr.Any{&expr.Meta{Key: port, Register: 1}, &expr.Lookup{SourceRegister: 1, SetName: set}}
+}
+
+// owns matches if the port and the address at offset are a pair in setAddresses or setPrefixes.
+func owns(port expr.MetaKey, offset uint32, set string) []expr.Any {
+	out := []expr.Any{&expr.Meta{Key: port, Register: 1}, load(2, expr.PayloadBaseNetworkHeader, offset, 16)}
+	if set == setPrefixes {
+		out = append(out, mask(2, plan.DelegatedBits))
+	}
+	return append(out, &expr.Lookup{SourceRegister: 1, SetName: set})
+}
+
+// portKey is a device's name as nftables holds it.
+func portKey(name string) string {
+	var key [unix.IFNAMSIZ]byte
+	copy(key[:], name)
+	return string(key[:])
+}
+
+func be16(v uint16) []byte { return binary.BigEndian.AppendUint16(nil, v) }

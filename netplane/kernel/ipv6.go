@@ -1,0 +1,129 @@
+package kernel
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/netip"
+	"os"
+	"os/exec"
+	"reflect"
+	"sync"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// addressFamily returns the number that netlink uses for a family.
+func addressFamily(f plan.Family) int {
+	if f == plan.IPv6 {
+		return unix.AF_INET6
+	}
+	return unix.AF_INET
+}
+
+// applyFilters writes a VPC's sysctls, sets and rules, in the calling thread's namespace. It returns the sets as they
+// were before, and whether any table changed.
+//
+// ebtables lets IPv6 frames in only while everything that filters them is in place. When the VPC loses its last IPv6
+// block, the tables therefore change before the sysctls and the guard do.
+func (k *Kernel) applyFilters(ctx context.Context, n plan.Namespace) (before setState, changed bool, err error) {
+	if before, err = k.growSets(n); err != nil {
+		return nil, false, err
+	}
+	// The IPv6 sets are created first and destroyed last, so they show what an earlier process may have left.
+	if n.Guard6 == nil && before.hasIPv6() {
+		s := k.state(n.Name)
+		s.ipv6, s.wanted = true, false
+		if _, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge); err != nil {
+			return nil, false, err
+		}
+		if err := errors.Join(k.applyGuard6(n.Name, nil), k.applyResponder(n.Name, nil)); err != nil {
+			return nil, false, err
+		}
+		changed = true
+	}
+	if err := k.applySysctls(n.Sysctls, n.Name); err != nil {
+		return nil, false, err
+	}
+	if n.Guard6 != nil {
+		if err := k.applyGuard6(n.Name, n.Guard6); err != nil {
+			return nil, false, err
+		}
+	}
+	wrote, err := k.applyTables(ctx, n.Name, n.Tables, n.Bridge)
+	return before, changed || wrote, err
+}
+
+// amendGuard6 writes the guard if it differs between two plans of a VPC.
+func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
+	if reflect.DeepEqual(was.Guard6, n.Guard6) {
+		return nil
+	}
+	return k.applyGuard6(n.Name, n.Guard6)
+}
+
+// SupportsIPv6 returns nil if this host can run VPCs with IPv6, and otherwise says what is missing.
+// It writes the IPv6 filters of a small VPC in a temporary network namespace, once for each process.
+var SupportsIPv6 = sync.OnceValue(func() error {
+	if _, err := os.Stat(sysctlDir + "net/ipv6"); err != nil {
+		return errors.New("the kernel has no IPv6; remove ipv6.disable=1 from its command line")
+	}
+	for _, program := range []string{"ip6tables-save", "ip6tables-restore"} {
+		if _, err := exec.LookPath(program); err != nil {
+			return fmt.Errorf("%w: install the iptables package", err)
+		}
+	}
+	d, err := plan.Build(sampleHost())
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	return netns.OnThread(func() error {
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			return fmt.Errorf("create a network namespace: %w", err)
+		}
+		return tryIPv6(ctx, d.Namespaces[0])
+	})
+})
+
+// tryIPv6 writes one of each kind of IPv6 object into the calling thread's namespace.
+func tryIPv6(ctx context.Context, n plan.Namespace) error {
+	k := &Kernel{log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
+	n.Name = ""
+	if _, err := k.growSets(n); err != nil {
+		return err
+	}
+	if _, err := k.restore(ctx, k.state(""), plan.IPv6.Program(), "", plan.IPv6.Tables(n.Tables)); err != nil {
+		return err
+	}
+	if err := k.applyGuard6("", n.Guard6); err != nil {
+		return err
+	}
+	n.Guard6.Bridges = []string{"lo"}
+	if err := k.applyResponder("", n.Guard6); err != nil {
+		return err
+	}
+	return k.applyPolicies(n)
+}
+
+// sampleHost has a dual-stack VPC with a router instance.
+func sampleHost() plan.Host {
+	const subnet, router, group = "subnet-00000001", "eni-00000001", "sg-00000001"
+	block, block6 := netip.MustParsePrefix("10.0.0.0/24"), netip.MustParsePrefix("2001:db8::/64")
+	ping := plan.Rule{Protocol: plan.ProtocolICMPv6, ICMPType: 128, ICMPCode: -1, Group: group}
+	return plan.Host{VPCs: []plan.VPC{{
+		ID: "vpc-00000001", CIDRs: []netip.Prefix{block}, CIDRs6: []netip.Prefix{block6},
+		Subnets: []plan.Subnet{{ID: subnet, CIDR: block, CIDR6: block6, Routes: []plan.SubnetRoute{{To: plan.IPv6.Everywhere(), Target: router}}}},
+		Groups:  []plan.Group{{ID: group, Ingress: []plan.Rule{ping}}},
+		Interfaces: []plan.Interface{{
+			ID: router, SubnetID: subnet, MAC: []byte{2, 0, 0, 0, 0, 1}, Groups: []string{group},
+			PrivateIP: netip.MustParseAddr("10.0.0.4"), IPv6: []netip.Addr{netip.MustParseAddr("2001:db8::4")},
+		}},
+	}}}
+}

@@ -1,0 +1,334 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+)
+
+// DelegatedBits is the length of a delegated IPv6 prefix.
+const DelegatedBits = 80
+
+// MinMTU6 is the smallest MTU with which IPv6 works (RFC 8200).
+const MinMTU6 = 1280
+
+var (
+	// Services6 contains the IPv6 addresses of the metadata, DNS and time services.
+	Services6 = netip.MustParsePrefix("fd00:ec2::/32")
+	// DHCPServers6 is the multicast address to which DHCPv6 clients send.
+	DHCPServers6 = netip.MustParseAddr("ff02::1:2")
+
+	linkLocal6 = netip.MustParsePrefix("fe80::/10")
+	// peerHop6 is the IPv6 counterpart of peerHop.
+	peerHop6 = netip.MustParseAddr("fe80::3")
+)
+
+// Guard6 is the part of IPv6 filtering that ip6tables cannot express. The kernel package writes it as nftables rules.
+type Guard6 struct {
+	Taps   string           // the names of guests' ports begin with this
+	Router net.HardwareAddr // the answer to every neighbour solicitation on Bridges
+	// Bridges are those of the subnets that have an IPv6 block.
+	Bridges []string
+	// Owners say from which addresses a port may send, and for which addresses it may receive.
+	Owners []Owner
+	// Unchecked are the ports without SourceDestCheck.
+	Unchecked []string
+	// Hops mark packets by their next hop, because IPv6 routes have no realm.
+	Hops []HopMark
+}
+
+// Owner is a port with one of its addresses (a /128) or delegated prefixes.
+type Owner struct {
+	Port   string
+	Prefix netip.Prefix
+}
+
+// HopMark is the mark that packets have in FORWARD if they are routed via an interface.
+type HopMark struct {
+	Via  netip.Addr
+	Mark int
+}
+
+// router6 is the router's address in a subnet. It is the source of the ICMPv6 errors that the router sends.
+func router6(block netip.Prefix) netip.Addr { return block.Masked().Addr().Next() }
+
+// hopOf returns the next hop that stands for an interface in IPv6 routes: the link-local address that EUI-64
+// derives from its MAC. It has a permanent neighbour entry, so the guest need not have that address, or any other.
+func hopOf(mac net.HardwareAddr) netip.Addr {
+	if len(mac) != 6 {
+		return netip.Addr{}
+	}
+	return netip.AddrFrom16([16]byte{0xfe, 0x80, 8: mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]})
+}
+
+// buildIPv6 runs a second builder over the IPv6 view, and adds its result to the namespace. IPv6 is always routed,
+// so it needs no links of its own.
+func (n *nsBuilder) buildIPv6(root *HostNamespace) {
+	six := &nsBuilder{host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spans: n.spans, taps: n.taps, router: n.router, grouped: n.grouped}
+	six.loose, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
+	six.out.Sets = append(six.out.Sets, six.sets6()...)
+	filter := six.filterTable()
+	if n.vpc.LogFlows {
+		filter = logRejects(filter)
+	}
+	six.out.Tables = append(six.out.Tables, filter, six.rawTable6())
+	six.out.Guard6 = six.guard6()
+	six.buildAddresses6()
+	six.buildPeerings()
+	six.buildRoutes()
+	six.buildNeighbours6()
+	six.buildGateway6(root)
+	n.out = six.out
+	for _, w := range six.warnings { // a rule that names a group is compiled for both families
+		if !slices.Contains(n.warnings, w) {
+			n.warnings = append(n.warnings, w)
+		}
+	}
+}
+
+// withIPv6 turns IPv6 on in a list of sysctls that turns it off. Links get no automatic addresses, and ignore
+// what neighbours advertise.
+func withIPv6(list []Sysctl, forwarding string) []Sysctl {
+	var out []Sysctl
+	for _, s := range list {
+		switch s.Path {
+		case "net/bridge/bridge-nf-call-ip6tables":
+			s.Value = "1"
+		case "net/ipv6/conf/all/disable_ipv6":
+			out = append(out,
+				Sysctl{Path: "net/ipv6/conf/all/addr_gen_mode", Value: "1"},
+				Sysctl{Path: "net/ipv6/conf/default/addr_gen_mode", Value: "1"},
+				Sysctl{Path: "net/ipv6/conf/default/accept_ra", Value: "0"},
+				Sysctl{Path: "net/ipv6/conf/all/forwarding", Value: forwarding})
+			s = Sysctl{Path: s.Path, Value: "0"}
+		case "net/ipv6/conf/default/disable_ipv6":
+			s = Sysctl{Path: s.Path, Value: "0"}
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+// sets6 are sets of networks, because they hold delegated prefixes as well as addresses.
+func (n *nsBuilder) sets6() []Set {
+	set := func(name string, addrs []netip.Addr, prefixes []netip.Prefix) Set {
+		s := Set{Name: IPv6.set(name), Type: SetHashNet, Family: IPv6, Members: make([]Member, 0, len(addrs)+len(prefixes))}
+		for _, a := range addrs {
+			s.Members = append(s.Members, Member{IP: a})
+		}
+		for _, p := range prefixes {
+			s.Members = append(s.Members, Member{IP: p.Addr(), Bits: p.Bits()})
+		}
+		return s
+	}
+	var addrs []netip.Addr
+	var prefixes []netip.Prefix
+	for _, i := range n.vpc.Interfaces {
+		addrs, prefixes = append(addrs, i.IPv6...), append(prefixes, i.Prefixes6...)
+	}
+	out := []Set{set(setLocal, addrs, prefixes)}
+	if n.tunnelled() {
+		addrs, prefixes = nil, nil
+		for _, r := range n.vpc.Remotes {
+			addrs, prefixes = append(addrs, r.IPv6...), append(prefixes, r.Prefixes6...)
+		}
+		out = append(out, set(setRemote, addrs, prefixes))
+	}
+	delegated := n.vpc.groupPrefixes()
+	for _, g := range sortedKeys(n.members) {
+		out = append(out, set(g, n.members[g], delegated[g]))
+	}
+	for _, l := range n.lists() {
+		out = append(out, Set{Name: IPv6.set(l), Type: SetHashNet, Family: IPv6, Members: n.listMembers(l)})
+	}
+	sortMembers(out)
+	return out
+}
+
+// groupPrefixes is groupMembers for delegated prefixes. It returns nothing for an IPv4 view.
+func (v VPC) groupPrefixes() map[string][]netip.Prefix {
+	out := map[string][]netip.Prefix{}
+	for _, i := range v.Interfaces {
+		if len(i.Prefixes6) > 0 {
+			for _, g := range i.Groups {
+				out[g] = append(out[g], i.Prefixes6...)
+			}
+		}
+	}
+	blocks := v.groupBlocks()
+	for _, g := range v.Groups {
+		if len(g.Prefixes6) > 0 {
+			out[g.ID] = append(out[g.ID], g.Prefixes6...)
+		}
+	}
+	for g, list := range out {
+		slices.SortFunc(list, comparePrefix)
+		out[g] = slices.DeleteFunc(slices.Compact(list), func(p netip.Prefix) bool {
+			return !isDelegated(p) || !containsAddr(blocks[g], p.Addr()) || v.ambiguous(g, p.Addr())
+		})
+	}
+	return out
+}
+
+func isDelegated(p netip.Prefix) bool { return p.Bits() == DelegatedBits && p == p.Masked() }
+
+func (n *nsBuilder) guard6() *Guard6 {
+	g := &Guard6{Taps: n.taps, Router: n.router}
+	for _, s := range n.vpc.Subnets {
+		g.Bridges = append(g.Bridges, BridgeName(s.ID))
+	}
+	for _, i := range n.vpc.Interfaces {
+		port := n.tap(i)
+		for _, a := range i.IPv6 {
+			g.Owners = append(g.Owners, Owner{port, host32(a)})
+		}
+		for _, p := range i.Prefixes6 {
+			g.Owners = append(g.Owners, Owner{port, p})
+		}
+		if !i.SourceDestCheck {
+			g.Unchecked = append(g.Unchecked, port)
+		}
+	}
+	realms := n.realms()
+	for _, id := range sortedKeys(n.vpc.routers()) {
+		via, _, _ := n.vpc.nextHop(id)
+		g.Hops = append(g.Hops, HopMark{via, cmp.Or(realms[id], realmElsewhere)})
+	}
+	return g
+}
+
+// routers returns the IDs of the interfaces that routes lead to.
+func (v VPC) routers() map[string]bool {
+	out := map[string]bool{}
+	for _, s := range v.Subnets {
+		for _, r := range s.Routes {
+			if h := v.target(r); h.Kind == HopInterface {
+				out[h.ID] = true
+			}
+		}
+	}
+	return out
+}
+
+// buildAddresses6 gives the bridges no link-local address. With one, the kernel would prepare a redirect for packets
+// within a subnet, and create a neighbour entry for whatever destination a guest has made up.
+func (n *nsBuilder) buildAddresses6() {
+	for _, a := range n.serviceAddresses() {
+		n.out.Addresses = append(n.out.Addresses, Address{"lo", host32(a)})
+	}
+	for _, s := range n.vpc.Subnets {
+		n.out.Addresses = append(n.out.Addresses, Address{BridgeName(s.ID), netip.PrefixFrom(s.Router, s.CIDR.Bits())})
+	}
+}
+
+// buildNeighbours6 adds the neighbour entries of all interfaces, and the routes to their delegated prefixes.
+// Those routes exist only once, in the main table, where the subnets' tables continue for local destinations.
+func (n *nsBuilder) buildNeighbours6() {
+	routers := n.vpc.routers()
+	add := func(id, bridge string, mac net.HardwareAddr, addrs []netip.Addr, prefixes []netip.Prefix) {
+		for _, a := range addrs {
+			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, a, mac})
+		}
+		if len(prefixes) > 0 || routers[id] {
+			n.out.Neighbours = append(n.out.Neighbours, Neighbour{bridge, hopOf(mac), mac})
+		}
+		for _, p := range prefixes {
+			n.out.Routes = append(n.out.Routes, Route{To: p, Via: hopOf(mac), Link: bridge})
+		}
+	}
+	bridges := map[string]string{}
+	for _, s := range n.vpc.Subnets {
+		bridges[s.ID] = BridgeName(s.ID)
+	}
+	for _, i := range n.vpc.Interfaces {
+		add(i.ID, bridges[i.SubnetID], i.MAC, i.IPv6, i.Prefixes6)
+	}
+	for _, r := range n.vpc.Remotes {
+		add(r.ID, bridges[r.SubnetID], r.MAC, r.IPv6, r.Prefixes6)
+	}
+}
+
+// outputRules6 keep the namespace from flooding its bridges with multicast, and from resolving source addresses
+// that a guest made up. The neighbour table is shared by all namespaces of a host.
+func outputRules6() []string {
+	return []string{
+		"-d ff00::/8 -j DROP",
+		fmt.Sprintf("-o br-+ -m set ! --match-set %s dst -j DROP", IPv6.set(setLocal)),
+	}
+}
+
+// serviceRules6 admit requests for metadata, time and DNS. Guard6 has checked their source. Router solicitations
+// and DHCPv6 requests need no rule: packet sockets receive them before INPUT.
+func (n *nsBuilder) serviceRules6() []string {
+	out := []string{
+		"-p ipv6-icmp -m conntrack --ctstate RELATED -j ACCEPT", // such as Packet Too Big
+		fmt.Sprintf("-d %s/128 -p tcp -m tcp --dport 80 -j ACCEPT", MetadataAddress6),
+		fmt.Sprintf("-d %s/128 -p tcp -m tcp --dport 443 -j ACCEPT", MetadataAddress6),
+		fmt.Sprintf("-d %s/128 -p udp -m udp --dport 123 -j ACCEPT", TimeAddress6),
+	}
+	if n.vpc.DNS {
+		out = append(out,
+			fmt.Sprintf("-d %s/128 -p udp -m udp --dport 53 -j ACCEPT", DNSAddress6),
+			fmt.Sprintf("-d %s/128 -p tcp -m tcp --dport 53 -j ACCEPT", DNSAddress6))
+	}
+	return out
+}
+
+// rawTable6 sees whole packets, because conntrack reassembles fragments first. Its matches skip extension headers.
+func (n *nsBuilder) rawTable6() Table {
+	var pre []string
+	if n.host.Unlocked {
+		pre = append(pre, fmt.Sprintf("-m physdev --physdev-in %s+ -j %s", n.tapPattern(), chainPorts))
+	}
+	pre = append(pre, fmt.Sprintf("-p udp -m udp --dport 546 -m physdev --physdev-in %s+ -j DROP", n.tapPattern())) // DHCPv6 answers
+	pre = slices.Concat(pre, n.borderRules(), n.gatewayRaw6())
+	return Table{Name: "raw", Family: IPv6, Chains: append([]Chain{
+		{Name: "PREROUTING", Policy: "ACCEPT", Rules: pre},
+		{Name: "OUTPUT", Policy: "ACCEPT"},
+	}, n.rawChains()...)}
+}
+
+// withIPv6 gives the namespace of a load balancer node or an endpoint its IPv6 addresses. v is its VPC.
+func (b NATBox) withIPv6(v VPC, i Interface) NATBox {
+	if i.NAT || len(i.IPv6) == 0 {
+		return b
+	}
+	b.Sysctls = withIPv6(b.Sysctls, "0")
+	b.IPv6 = i.IPv6
+	input := []string{"-i lo -j ACCEPT", "-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"}
+	switch { // security groups are checked in the VPC's namespace
+	case i.Balancer && i.DenyInternet6:
+		inside := slices.Clone(v.CIDRs6)
+		for _, p := range v.Peerings {
+			inside = append(inside, IPv6.prefixes(p.CIDRs)...)
+		}
+		for _, c := range inside {
+			input = append(input, fmt.Sprintf("-s %s -j ACCEPT", c.Masked()))
+		}
+	case i.Balancer:
+		input = []string{"-j ACCEPT"}
+	case i.VPCEndpoint:
+		input = append(input, "-p tcp -m tcp --dport 443 -j ACCEPT")
+	}
+	b.Tables = append(b.Tables, Table{Name: "filter", Family: IPv6, Chains: []Chain{
+		{Name: "INPUT", Policy: "DROP", Rules: input},
+		{Name: "FORWARD", Policy: "DROP"},
+		{Name: "OUTPUT", Policy: "ACCEPT"},
+	}})
+	return b
+}
+
+// Network returns the addresses, routes and neighbours of the box's link.
+func (b NATBox) Network() Namespace {
+	n := Namespace{Name: b.Name, Addresses: []Address{{b.Link.Name, b.Address}}, Routes: []Route{b.Route}, Neighbours: []Neighbour{b.Router}}
+	for _, a := range b.IPv6 {
+		n.Addresses = append(n.Addresses, Address{b.Link.Name, host32(a)})
+	}
+	if len(b.IPv6) > 0 {
+		n.Routes = append(n.Routes, Route{To: IPv6.Everywhere(), Via: RouterLinkLocal, Link: b.Link.Name})
+		n.Neighbours = append(n.Neighbours, Neighbour{b.Link.Name, RouterLinkLocal, b.Router.MAC})
+	}
+	return n
+}
