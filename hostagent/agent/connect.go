@@ -215,6 +215,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	if c.Kernel == nil || balancer.Installed() {
 		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
 	}
+	if c.Kernel == nil || c.Settings.CheckIPv6() == nil {
+		hello.Features = append(hello.Features, "ipv6")
+	}
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups")
 	}

@@ -27,7 +27,7 @@ func (f flows) Dump(ctx context.Context, b *agentpb.Boot) ([]byte, error) {
 	out := map[string][]conntrack.Carried{}
 	for vpc, of := range addressesOf(b) {
 		var err error
-		if out[vpc], err = f.kernel.Flows(ctx, vpc, of); err != nil {
+		if out[vpc], err = f.kernel.Flows(ctx, vpc, of, prefixesOf(b, vpc)...); err != nil {
 			return nil, err
 		}
 	}
@@ -45,16 +45,20 @@ func (f flows) Restore(ctx context.Context, b *agentpb.Boot, text []byte) error 
 		go announce(b, f.pool)
 	}
 	for vpc, of := range addressesOf(b) {
-		errs = append(errs, f.kernel.Carry(ctx, vpc, of, in[vpc]))
+		errs = append(errs, f.kernel.Carry(ctx, vpc, of, in[vpc], prefixesOf(b, vpc)...))
 	}
 	return errors.Join(errs...)
 }
 
-// addressesOf returns a boot's addresses, private and public, by VPC.
+// addressesOf returns a boot's addresses, private, public and IPv6, by VPC.
 func addressesOf(b *agentpb.Boot) map[string][]netip.Addr {
 	out := map[string][]netip.Addr{}
 	for _, n := range b.Interfaces {
-		for _, text := range []string{n.PrivateIp, n.PublicIp} {
+		all := append([]string{n.PrivateIp, n.PublicIp}, n.Ipv6Addresses...)
+		for _, s := range n.Secondary {
+			all = append(all, s.PrivateIp, s.PublicIp)
+		}
+		for _, text := range all {
 			if a, err := netip.ParseAddr(text); err == nil {
 				out[n.VpcId] = append(out[n.VpcId], a)
 			}

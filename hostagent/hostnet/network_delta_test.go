@@ -2,6 +2,7 @@ package hostnet
 
 import (
 	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
 	"testing"
@@ -148,6 +149,10 @@ func TestDifferencesAddUp(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		a, p := sharePlanner(t)
 		full(t, a, 12)
+		dualStack := rapid.Bool().Draw(rt, "dual-stack")
+		if dualStack {
+			update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(slices.Collect(maps.Values(a.All())), func() int { return 0 })})
+		}
 		s, err := p.next(a.Look(true), surroundings{})
 		if err != nil {
 			rt.Fatal(err)
@@ -178,6 +183,9 @@ func TestDifferencesAddUp(t *testing.T) {
 							u.Del = append(u.Del, key)
 						}
 					}
+				}
+				if dualStack {
+					put = withIPv6(put, func() int { return rapid.IntRange(-30, 18).Draw(rt, "another's IPv6 address") })
 				}
 				for _, item := range put {
 					if !slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool { return i.Key == item.Key }) {

@@ -1,0 +1,62 @@
+package hostnet
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// CheckIPv6 returns nil if a real host with these settings can give guests IPv6, and otherwise the reason.
+func (s Settings) CheckIPv6() error {
+	if s.MTU > 0 && s.MTU < plan.MinMTU6 {
+		return fmt.Errorf("the guests' MTU is %d, and IPv6 needs at least %d", s.MTU, plan.MinMTU6)
+	}
+	return kernel.SupportsIPv6()
+}
+
+// lacksIPv6 reports whether a VPC has an IPv6 block that this host cannot serve. Without such a block, the kernel is not asked.
+func (c *Config) lacksIPv6(vpcs []plan.VPC) bool {
+	return c.Kernel != nil && slices.ContainsFunc(vpcs, func(v plan.VPC) bool { return len(v.CIDRs6) > 0 }) && c.CheckIPv6() != nil
+}
+
+// prefixesOf returns the IPv6 prefixes that are delegated to a boot's interfaces in a VPC.
+func prefixesOf(b *agentpb.Boot, vpc string) (out []netip.Prefix) {
+	for _, n := range b.Interfaces {
+		for _, text := range n.Ipv6Prefixes {
+			if p, err := netip.ParsePrefix(text); err == nil && n.VpcId == vpc {
+				out = append(out, p)
+			}
+		}
+	}
+	return out
+}
+
+// addrs parses a list of addresses.
+func (r *reader) addrs(what string, list []string) (out []netip.Addr) {
+	for _, s := range list {
+		out = append(out, r.addr(what, s))
+	}
+	return out
+}
+
+// prefixes parses a list of CIDR blocks.
+func (r *reader) prefixes(what string, list []string) (out []netip.Prefix) {
+	for _, s := range list {
+		out = append(out, r.prefix(what, s))
+	}
+	return out
+}
+
+// addMember adds an address or a delegated prefix to a security group.
+func (r *reader) addMember(g *plan.Group, s string) {
+	if strings.Contains(s, "/") {
+		g.Prefixes6 = append(g.Prefixes6, r.prefix(g.ID, s))
+	} else {
+		g.Members = append(g.Members, r.addr(g.ID, s))
+	}
+}
