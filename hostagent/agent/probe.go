@@ -42,20 +42,23 @@ func probeOf(in *agentpb.Probe) (p probe.Packet, err error) {
 	if p.Destination, err = probeAddress(in.Destination); err != nil {
 		return p, err
 	}
+	if p.Source.Is4() != p.Destination.Is4() {
+		return p, fmt.Errorf("a probe requires addresses of one IP version, but got %s and %s", p.Source, p.Destination)
+	}
 	return p, errors.Join(probeProtocol(in.Protocol), probePort(in.SourcePort), probePort(in.Port))
 }
 
 func probeAddress(text string) (netip.Addr, error) {
 	a, err := netip.ParseAddr(text)
-	if err != nil || !a.Is4() || a.IsMulticast() || a.IsUnspecified() {
-		return a, fmt.Errorf("a probe requires IPv4 addresses, but got %q", text)
+	if err != nil || a.Is4In6() || a.Zone() != "" || a.IsLoopback() || a.IsMulticast() || a.IsUnspecified() {
+		return a, fmt.Errorf("a probe requires unicast IP addresses, but got %q", text)
 	}
 	return a, nil
 }
 
 func probeProtocol(n int32) error {
-	if !slices.Contains([]int{plan.ProtocolTCP, plan.ProtocolUDP, plan.ProtocolICMP}, int(n)) {
-		return fmt.Errorf("a probe must use TCP, UDP or ICMP, not protocol %d", n)
+	if !slices.Contains([]int{plan.ProtocolTCP, plan.ProtocolUDP, plan.ProtocolICMP, plan.ProtocolICMPv6}, int(n)) {
+		return fmt.Errorf("a probe must use TCP, UDP, ICMP or ICMPv6, not protocol %d", n)
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func TestProbeCommand(t *testing.T) {
 	for what, spoil := range map[string]func(*agentpb.Probe){
 		"an address that is none": func(p *agentpb.Probe) { p.Destination = "db" },
 		"a group of hosts":        func(p *agentpb.Probe) { p.Destination = "224.0.0.1" },
-		"IPv6":                    func(p *agentpb.Probe) { p.Source = "::1" },
+		"two IP versions":         func(p *agentpb.Probe) { p.Source = "2001:db8::5" },
 		"a protocol of no use":    func(p *agentpb.Probe) { p.Protocol = 47 },
 		"a port that is none":     func(p *agentpb.Probe) { p.Port = 65536 },
 	} {

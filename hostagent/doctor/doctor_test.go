@@ -50,6 +50,7 @@ func sick(t *testing.T, files map[string]string, commands map[string]answer) *ho
 		out, err := h.run(ctx, "iptables", "-w", "-S", chain)
 		return strings.Split(out, "\n"), err
 	}
+	h.supportsIPv6 = func() error { return nil }
 	h.setMatch = func(ctx context.Context) error {
 		_, err := h.run(ctx, "iptables", "-A")
 		return err

@@ -27,6 +27,8 @@ type host struct {
 	rules func(ctx context.Context, table, chain string) ([]string, error)
 	// setMatch tries a rule that matches on an ipset; nil asks this kernel.
 	setMatch func(ctx context.Context) error
+	// supportsIPv6 tries the filters of a dual-stack VPC; nil asks this kernel.
+	supportsIPv6 func() error
 	// synchronized says whether something keeps the clock; nil asks this kernel.
 	synchronized func() (bool, error)
 }

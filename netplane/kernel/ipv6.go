@@ -9,7 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"reflect"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -67,9 +67,15 @@ func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
 	return k.applyGuard6(n.Name, n.Guard6)
 }
 
+var ipv6Works atomic.Bool
+
 // SupportsIPv6 returns nil if this host can run VPCs with IPv6, and otherwise says what is missing.
-// It writes the IPv6 filters of a small VPC in a temporary network namespace, once for each process.
-var SupportsIPv6 = sync.OnceValue(func() error {
+// Until it has succeeded once, it writes the IPv6 filters of a small VPC in a temporary network namespace.
+// The error wraps context.DeadlineExceeded if the host was too busy to tell.
+func SupportsIPv6() error {
+	if ipv6Works.Load() {
+		return nil
+	}
 	if _, err := os.Stat(sysctlDir + "net/ipv6"); err != nil {
 		return errors.New("the kernel has no IPv6; remove ipv6.disable=1 from its command line")
 	}
@@ -82,19 +88,25 @@ var SupportsIPv6 = sync.OnceValue(func() error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
-	return netns.OnThread(func() error {
+	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return fmt.Errorf("create a network namespace: %w", err)
 		}
 		return tryIPv6(ctx, d.Namespaces[0])
 	})
-})
+	if err != nil {
+		return errors.Join(err, ctx.Err())
+	}
+	ipv6Works.Store(true)
+	return nil
+}
 
 // tryIPv6 writes one of each kind of IPv6 object into the calling thread's namespace.
 func tryIPv6(ctx context.Context, n plan.Namespace) error {
-	k := &Kernel{log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
+	// With legacy set, ip6tables-restore waits for the xtables lock. The nf_tables backend ignores that option.
+	k := &Kernel{legacy: true, log: slog.New(slog.DiscardHandler), tables: map[string]*tableState{}}
 	n.Name = ""
 	if _, err := k.growSets(n); err != nil {
 		return err

@@ -1,0 +1,26 @@
+package doctor
+
+import (
+	"context"
+	"strings"
+
+	"github.com/micacloud/mica/netplane/kernel"
+)
+
+// ipv6Filters tries the filters of a dual-stack VPC. A host without them still runs IPv4 guests.
+func (h *host) ipv6Filters(context.Context, Config) Check {
+	try := h.supportsIPv6
+	if try == nil {
+		try = kernel.SupportsIPv6
+	}
+	c := h.probeResult("IPv6 in VPCs", try(), "iptables", "nf_tables", "nft_compat", "nft_dup_netdev", "ip_set_hash_net", "xt_mark")
+	if c.Status == Fail {
+		c.Status = Warn
+		c.Detail += "; instances with IPv6 addresses cannot run on this host"
+		c.Fix += "   (then restart Mica)"
+		if strings.Contains(h.read("/proc/cmdline"), "ipv6.disable=1") {
+			c.Fix, c.apply = "remove ipv6.disable=1 from the kernel's command line, and reboot", nil
+		}
+	}
+	return c
+}
