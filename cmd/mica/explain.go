@@ -72,6 +72,12 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 			public = n.PublicIP.String()
 		}
 		fmt.Fprintf(w, "  interface   %s %s in %s, public %s, groups %s\n", n.ID, n.PrivateIP, n.Subnet, public, strings.Join(n.Groups, " "))
+		for _, a := range n.IPv6Addrs() {
+			fmt.Fprintf(w, "    ipv6 address %s\n", a)
+		}
+		for _, p := range n.IPv6Prefixes {
+			fmt.Fprintf(w, "    ipv6 prefix %s\n", p)
+		}
 	}
 	for _, g := range e.Groups {
 		fmt.Fprintf(w, "  group       %s %q\n", g.ID, g.Name)
@@ -96,9 +102,6 @@ func ruleText(r *model.SecurityRule) string {
 	}
 	if r.IPv6CIDR.IsValid() {
 		peer = r.IPv6CIDR.String()
-	}
-	if r.IPv6Only() {
-		peer += " (no effect without IPv6)"
 	}
 	what := r.Protocol
 	if what == "-1" {

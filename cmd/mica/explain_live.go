@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -22,10 +23,7 @@ func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 		return nil
 	}
 	h := l.Header
-	packet := fmt.Sprintf("%s %s > %s", h.Protocol, h.Source, h.Destination)
-	if h.Protocol != "icmp" {
-		packet = fmt.Sprintf("%s %s:%d > %s:%d", h.Protocol, h.Source, h.FromPort, h.Destination, h.ToPort)
-	}
+	packet := h.Protocol + " " + packetText(h)
 	if l.Unsent != "" {
 		fmt.Fprintf(w, "\nLive, on %s: no packet was sent\n", l.Host)
 	} else {
@@ -34,19 +32,19 @@ func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 	if l.Reached != "" && len(l.Passed) > 0 {
 		fmt.Fprintf(w, "  went to %s\n", l.Reached)
 	}
-	printCounters(w, l.Host, l.Counters, prefix)
+	printCounters(w, l.Host, l.Counters, prefix, h)
 	printFar(w, l, prefix)
 	fmt.Fprintf(w, "\n%s: %s\n", l.Verdict, l.Why)
-	model := "reachable"
+	predicted := "reachable"
 	if !p.Result.Found {
-		model = "not reachable"
+		predicted = "not reachable"
 	}
 	switch {
 	case l.Disagrees:
-		fmt.Fprintf(w, "\nMODEL AND KERNEL DISAGREE: the model says %s, the kernel's verdict is %s\n", model, l.Verdict)
-		return fmt.Errorf("%w: the model says %s, the packet was %s", errDisagree, model, l.Verdict)
+		fmt.Fprintf(w, "\nMODEL AND KERNEL DISAGREE: the model says %s, the kernel's verdict is %s\n", predicted, l.Verdict)
+		return fmt.Errorf("%w: the model says %s, the packet was %s", errDisagree, predicted, l.Verdict)
 	case l.Verdict == adminapi.VerdictUnknown:
-		fmt.Fprintf(w, "\nThe model says %s; the probe is inconclusive but does not contradict it\n", model)
+		fmt.Fprintf(w, "\nThe model says %s; the probe is inconclusive but does not contradict it\n", predicted)
 	default:
 		fmt.Fprintln(w, "\nModel and kernel agree")
 	}
@@ -54,14 +52,14 @@ func printLive(w io.Writer, p *adminapi.Path, prefix string) error {
 }
 
 // printCounters prints the rules that counted packets on a host, and what shows them there.
-func printCounters(w io.Writer, host string, counters []adminapi.Counter, prefix string) {
+func printCounters(w io.Writer, host string, counters []adminapi.Counter, prefix string, h model.Header) {
 	if len(counters) > 0 {
 		fmt.Fprintln(w, "  counters that increased during the probe (other traffic also counts):")
 	}
 	var looked []string
 	for _, c := range counters {
 		fmt.Fprintf(w, "     %-6s %s\n", c.Table, c.Rule)
-		command := fmt.Sprintf("ip netns exec %s iptables -t %s -vnxL", plan.NamespaceName(prefix, c.VPC), c.Table)
+		command := fmt.Sprintf("ip netns exec %s %s -t %s -vnxL", plan.NamespaceName(prefix, c.VPC), iptablesFor(h), c.Table)
 		if !slices.Contains(looked, command) {
 			looked = append(looked, command)
 		}
@@ -91,6 +89,6 @@ func printFar(w io.Writer, l *adminapi.Live, prefix string) {
 		fmt.Fprintf(w, "  %-6s %-15s %s > %s\n", way, s.Link, s.Source, s.Destination)
 	}
 	if f.Host != l.Host { // else they were printed above
-		printCounters(w, f.Host, f.Counters, prefix)
+		printCounters(w, f.Host, f.Counters, prefix, l.Header)
 	}
 }

@@ -1,10 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"net/http"
+	"net/netip"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,7 +19,7 @@ import (
 
 func explainPathCommand() *cobra.Command {
 	var protocol, port string
-	var live bool
+	var live, ipv6 bool
 	c := &cobra.Command{
 		Use: "path FROM TO", Short: "Trace a network path and show the rule that decides each hop", Args: cobra.ExactArgs(2),
 		Long: "Show whether FROM can reach TO according to the VPC configuration (the model). FROM and TO are instances (by\n" +
@@ -25,6 +28,7 @@ func explainPathCommand() *cobra.Command {
 			"With --live, Mica also sends one real packet on behalf of FROM and shows how the kernel handled it. TO may\n" +
 			"reply to the packet. The command fails if the model and the kernel disagree.",
 		Example: "  mica explain path web db --port 5432\n" +
+			"  mica explain path web db --port 5432 --ipv6\n" +
 			"  mica explain path web 192.0.2.10 --protocol icmp --live",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := newAdminClient(cmd)
@@ -36,7 +40,7 @@ func explainPathCommand() *cobra.Command {
 				return err
 			}
 			var p adminapi.Path
-			query := url.Values{"from": {args[0]}, "to": {args[1]}, "protocol": {protocol}, "port": {port}}
+			query := url.Values{"from": {args[0]}, "to": {args[1]}, "protocol": {protocol}, "port": {port}, "ipv6": {strconv.FormatBool(ipv6)}}
 			method := http.MethodGet
 			if live {
 				method = http.MethodPost
@@ -49,6 +53,7 @@ func explainPathCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&protocol, "protocol", "tcp", "`protocol` to trace: tcp, udp or icmp")
+	c.Flags().BoolVar(&ipv6, "ipv6", false, "trace the IPv6 path (the default if TO is an IPv6 address)")
 	c.Flags().BoolVar(&live, "live", false, "also send a real packet and show how the kernel handles it")
 	c.Flags().StringVar(&port, "port", "", "destination `port` (default: any port that a rule allows)")
 	return c
@@ -66,6 +71,10 @@ func printPath(w io.Writer, p *adminapi.Path, prefix string) {
 		to = p.Query.Header.Destination.String()
 	}
 	fmt.Fprintf(w, "%s -> %s, %s: %s\n", p.Query.Source, to, p.Query.Header.Protocol, verdict)
+	if o := p.Result.Obstacles; len(o) == 1 && o[0].Code == "NO_PATH" && (p.Query.IPv6 || p.Query.Header.Destination.Is6()) {
+		fmt.Fprintln(w, "\nBlocked: NO_PATH\n  the source or the destination has no IPv6 address")
+		return
+	}
 	printHops(w, p, p.Result.Forward, prefix)
 	if len(p.Result.Return) > 0 {
 		fmt.Fprintln(w, "\nReturn path (security groups allow replies)")
@@ -117,12 +126,25 @@ func direction(egress bool) string {
 	return "ingress"
 }
 
+// packetText shows the addresses of a packet, with its ports if it has any.
+func packetText(h model.Header) string {
+	if strings.HasPrefix(h.Protocol, "icmp") {
+		return fmt.Sprintf("%s > %s", h.Source, h.Destination)
+	}
+	return fmt.Sprintf("%s > %s", netip.AddrPortFrom(h.Source, uint16(h.FromPort)), netip.AddrPortFrom(h.Destination, uint16(h.ToPort)))
+}
+
+// iptablesFor returns the command that shows the filters of a packet's address family.
+func iptablesFor(h model.Header) string {
+	if h.Destination.Is6() {
+		return "ip6tables"
+	}
+	return "iptables"
+}
+
 // hopText says what a hop is and what decided there.
 func hopText(p *adminapi.Path, h model.Hop) string {
-	packet := fmt.Sprintf("%s > %s", h.Header.Source, h.Header.Destination)
-	if h.Header.Protocol != "icmp" {
-		packet = fmt.Sprintf("%s:%d > %s:%d", h.Header.Source, h.Header.FromPort, h.Header.Destination, h.Header.ToPort)
-	}
+	packet := packetText(h.Header)
 	what := strings.ReplaceAll(h.Kind, "-", " ")
 	switch h.Kind {
 	case model.HopGroup:
@@ -135,14 +157,15 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 		if h.Entry.Allow {
 			verb = "allows"
 		}
-		return fmt.Sprintf("%s %s %s of %s: entry %d %s protocol %s, %s", what, h.ID, direction(h.Egress), h.Subnet, h.Entry.Number, verb, h.Entry.Protocol, h.Entry.CIDR)
+		return fmt.Sprintf("%s %s %s of %s: entry %d %s protocol %s, %s",
+			what, h.ID, direction(h.Egress), h.Subnet, h.Entry.Number, verb, h.Entry.Protocol, cmp.Or(h.Entry.CIDR, h.Entry.IPv6CIDR))
 	case model.HopRouteTable:
 		if h.Route.Target == "" {
 			return fmt.Sprintf("%s %s of %s: no route to %s", what, h.ID, h.Subnet, h.Header.Destination)
 		}
 		to := h.Route.PrefixList
 		if to == "" {
-			to = h.Route.Destination.String()
+			to = cmp.Or(h.Route.Destination, h.Route.IPv6Destination).String()
 		}
 		return fmt.Sprintf("%s %s of %s: %s to %s", what, h.ID, h.Subnet, to, h.Route.Target)
 	case model.HopVPNGateway:
@@ -160,7 +183,7 @@ func groupCommand(prefix string, h model.Hop, group string) string {
 	if h.Egress {
 		chain = group + "-out"
 	}
-	return "ip netns exec " + plan.NamespaceName(prefix, h.VPC) + " iptables -S " + chain
+	return "ip netns exec " + plan.NamespaceName(prefix, h.VPC) + " " + iptablesFor(h.Header) + " -S " + chain
 }
 
 // hopCommands are what a sysadmin types to see a hop on a host, by the names that the
@@ -182,8 +205,14 @@ func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 	case model.HopACL: // the same form of chain; one that allows all has none
 		return []string{groupCommand(prefix, h, h.ID)}
 	case model.HopRouteTable:
+		if h.Header.Destination.Is6() {
+			return []string{fmt.Sprintf("ip -n %s -6 route show table %d", ns, plan.RouteTable(h.Subnet))}
+		}
 		return []string{fmt.Sprintf("ip -n %s route show table %d", ns, plan.RouteTable(h.Subnet))}
-	case model.HopInternet:
+	case model.HopInternet, model.HopEgressOnly:
+		if h.Header.Destination.Is6() {
+			return []string{"ip netns exec " + ns + " ip6tables-save"}
+		}
 		return []string{"ip netns exec " + ns + " iptables -t nat -S"}
 	case model.HopNAT:
 		return []string{"ip netns exec " + plan.NATName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}

@@ -40,6 +40,7 @@ type instance struct {
 	Outpost     string    `xml:"outpostArn"` // of the LAN that it is on
 	PrivateIP   string    `xml:"privateIpAddress"`
 	PublicIP    string    `xml:"ipAddress"`
+	IPv6        string    `xml:"ipv6Address"`
 	Launched    time.Time `xml:"launchTime"`
 	Tags        tagSet    `xml:"tagSet>item"`
 	KeyName     string    `xml:"keyName"`

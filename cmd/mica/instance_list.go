@@ -21,6 +21,7 @@ type listedInstance struct {
 	Image     string    `json:"image_id"`
 	PublicIP  string    `json:"public_ip"`
 	PrivateIP string    `json:"private_ip"`
+	IPv6      string    `json:"ipv6,omitempty"`
 	Zone      string    `json:"zone"`
 	Launched  time.Time `json:"launched"`
 }
@@ -28,7 +29,7 @@ type listedInstance struct {
 func (i *instance) listed() listedInstance {
 	return listedInstance{
 		Name: i.name(), ID: i.ID, State: i.State, Reason: i.StateReason, Type: i.Type, Image: i.Image,
-		PublicIP: i.PublicIP, PrivateIP: i.vpcAddress(), Zone: i.Zone, Launched: i.Launched,
+		PublicIP: i.PublicIP, PrivateIP: i.vpcAddress(), IPv6: i.IPv6, Zone: i.Zone, Launched: i.Launched,
 	}
 }
 
@@ -77,9 +78,11 @@ func listInstances(cmd *cobra.Command, all bool) error {
 // printInstances prints the table, and below it the reason of each instance that Mica stopped or terminated.
 func printInstances(cmd *cobra.Command, rows []listedInstance) {
 	t := newTable(cmd)
-	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "type", "zone", "id"})
+	hasIPv6 := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.IPv6 != "" })
+	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}})
+	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id"})
 	for _, i := range rows {
-		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.Type, i.Zone, i.ID})
+		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone, i.ID})
 	}
 	t.Render()
 	for _, i := range rows {

@@ -27,7 +27,7 @@ type Path struct {
 }
 
 // path answers GET /v1/path?from=A&to=B&protocol=tcp&port=443. A and B are instances by id
-// or Name, network interfaces, or internet gateways; B may be an address too.
+// or Name, network interfaces, or internet gateways; B may be an address too. With ipv6=true, the path is that of IPv6.
 func (a *API) path(r *http.Request) (any, error) {
 	_, out, err := a.walk(r)
 	return out, err
@@ -80,8 +80,11 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 		return q, err
 	}
 	to := in.Get("to")
+	q.IPv6 = in.Get("ipv6") == "true"
 	if address, err := netip.ParseAddr(to); err == nil {
-		q.Header.Destination = address
+		if q.Header.Destination = address.Unmap().WithZone(""); q.IPv6 && q.Header.Destination.Is4() {
+			return q, apierr.New("InvalidParameterCombination", "%s is not an IPv6 address: remove --ipv6", address)
+		}
 	} else if q.Destination, err = pathEnd(v, to); err != nil {
 		return q, err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -49,7 +50,7 @@ const (
 // probeTimeout is what a host has to answer, its agent's own waiting included.
 const probeTimeout = 15 * time.Second
 
-var protocolNumbers = map[string]int32{"icmp": 1, "tcp": 6, "udp": 17}
+var protocolNumbers = map[string]int32{"icmp": 1, "tcp": 6, "udp": 17, reach.ICMPv6: 58}
 
 // live answers POST /v1/path?...: the path, and what the source's host does with a packet
 // of it.
@@ -107,7 +108,7 @@ func destination(v store.Reader, p *Path, from *model.Interface) *model.Interfac
 	}
 	for _, vpc := range near {
 		for s := range store.Subnets.By(v, "vpc", vpc) {
-			if i := store.Interfaces.First(v, "address", store.Key(s.ID, address.String())); i != nil {
+			if i := reach.InterfaceAt(v, s, address); i != nil {
 				return i
 			}
 		}

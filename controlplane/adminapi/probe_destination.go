@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -62,7 +63,7 @@ func stationOf(v store.Reader, p *Path, to *model.Interface, packet model.Header
 			return placed(v, &station{eni: store.Interfaces.Get(v, h.ID)})
 		}
 	}
-	return placed(v, &station{eni: to, destiny: true, public: to != nil && !slices.Contains(to.PrivateIPs(), packet.Destination)})
+	return placed(v, &station{eni: to, destiny: true, public: to != nil && !reach.Owns(to, packet.Destination)})
 }
 
 func placed(v store.Reader, s *station) *station {

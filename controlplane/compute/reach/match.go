@@ -1,6 +1,7 @@
 package reach
 
 import (
+	"cmp"
 	"net/netip"
 	"slices"
 
@@ -9,7 +10,7 @@ import (
 )
 
 // numbers are the protocols that have names in rules.
-var numbers = map[string]string{"tcp": "6", "udp": "17", "icmp": "1"}
+var numbers = map[string]string{"tcp": "6", "udp": "17", "icmp": "1", ICMPv6: "58"}
 
 func number(protocol string) string {
 	if n := numbers[protocol]; n != "" {
@@ -24,7 +25,7 @@ func entryMatches(e model.ACLEntry, h model.Header) bool {
 	if e.Egress {
 		peer = h.Destination
 	}
-	if e.IPv6Only() || !e.CIDR.Contains(peer) {
+	if !cmp.Or(e.CIDR, e.IPv6CIDR).Contains(peer) {
 		return false
 	}
 	switch {
@@ -34,7 +35,7 @@ func entryMatches(e model.ACLEntry, h model.Header) bool {
 		return false
 	case hasPorts(h.Protocol):
 		return e.FromPort <= h.ToPort && h.ToPort <= e.ToPort
-	case h.Protocol == "icmp":
+	case isICMP(h.Protocol):
 		return matchesICMP(e.ICMPType, e.ICMPCode, h)
 	}
 	return true
@@ -54,7 +55,7 @@ func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remot
 		return false
 	case hasPorts(h.Protocol) && (h.ToPort < rule.FromPort || h.ToPort > rule.ToPort):
 		return false
-	case h.Protocol == "icmp" && !matchesICMP(rule.FromPort, rule.ToPort, h):
+	case isICMP(h.Protocol) && !matchesICMP(rule.FromPort, rule.ToPort, h):
 		return false
 	}
 	if rule.Source != "" {
@@ -64,7 +65,8 @@ func ruleMatches(r store.Reader, rule *model.SecurityRule, h model.Header, remot
 	if rule.Egress {
 		peer = h.Destination
 	}
-	return slices.ContainsFunc(prefixesOf(r, rule.CIDR, rule.PrefixList), func(p netip.Prefix) bool { return p.Contains(peer) })
+	ranges := prefixesOf(r, cmp.Or(rule.CIDR, rule.IPv6CIDR), rule.PrefixList)
+	return slices.ContainsFunc(ranges, func(p netip.Prefix) bool { return p.Contains(peer) })
 }
 
 // groups checks a packet against the groups of an interface: any rule of any lets it pass.
@@ -75,7 +77,7 @@ func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote 
 	any := false
 	for _, g := range i.Groups {
 		for rule := range store.SecurityRules.By(w.r, "group", g) {
-			if rule.Egress != egress || rule.IPv6Only() {
+			if rule.Egress != egress || rule.IPv6Only() && !h.Destination.Is6() {
 				continue
 			}
 			any = true
@@ -103,7 +105,7 @@ func (w *walker) holder(vpc string, a netip.Addr) *model.Interface {
 	}
 	for _, v := range near {
 		for subnet := range store.Subnets.By(w.r, "vpc", v) {
-			if i := store.Interfaces.First(w.r, "address", store.Key(subnet.ID, a.String())); i != nil {
+			if i := InterfaceAt(w.r, subnet, a); i != nil {
 				return i
 			}
 		}

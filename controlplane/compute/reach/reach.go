@@ -20,6 +20,8 @@ type Query struct {
 	// Header is the packet, as far as it is said: a port or an address that is not may be
 	// any. The source's port is EphemeralPort then.
 	Header model.Header
+	// IPv6 asks about the IPv6 addresses of the two ends. An IPv6 address in Header implies it.
+	IPv6 bool `json:",omitempty"`
 }
 
 // EphemeralPort is the source's port where a query names none: one that clients of all
@@ -43,7 +45,7 @@ func Walk(r store.Reader, q Query) model.Reachability {
 		}
 	}
 	var best *model.Reachability
-	for n, h := range candidates(r, from, to, q.Header) {
+	for n, h := range candidates(r, from, to, q) {
 		if n == maxTries {
 			break
 		}
@@ -117,20 +119,29 @@ var someone = netip.MustParseAddr("198.51.100.1")
 
 // candidates are packets that stand for all those which a query means: what it leaves
 // open is taken from the rules that could let it through.
-func candidates(r store.Reader, from, to end, h model.Header) []model.Header {
+func candidates(r store.Reader, from, to end, q Query) []model.Header {
+	h, addresses := q.Header, addressesOf
+	if q.isIPv6() {
+		if h.Source.Is4() || h.Destination.Is4() {
+			return nil
+		}
+		if addresses = ipv6AddressesOf; h.Protocol == "icmp" {
+			h.Protocol, h.FromPort, h.ToPort = ICMPv6, echoReply6, echoRequest6
+		}
+	}
 	if h.FromPort == 0 && hasPorts(h.Protocol) {
 		h.FromPort = EphemeralPort
 	}
 	sources, destinations := []netip.Addr{h.Source}, []netip.Addr{h.Destination}
 	if !h.Source.IsValid() {
-		sources = addressesOf(r, from, to, false)
+		sources = addresses(r, from, to, false)
 	}
 	if !h.Destination.IsValid() {
-		destinations = addressesOf(r, to, from, true)
+		destinations = addresses(r, to, from, true)
 	}
 	ports := []int{h.ToPort}
 	if h.ToPort == 0 && hasPorts(h.Protocol) {
-		ports = openPorts(r, from, to)
+		ports = openPorts(r, from, to, q.isIPv6())
 	}
 	var out []model.Header
 	for _, s := range sources {
@@ -172,7 +183,7 @@ func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 }
 
 // openPorts returns the ports to try for a query without one: those where a rule or an ACL entry of either end begins or ends.
-func openPorts(r store.Reader, from, to end) []int {
+func openPorts(r store.Reader, from, to end, ipv6 bool) []int {
 	out := []int{443}
 	for _, e := range []end{from, to} {
 		if e.eni == nil {
@@ -180,7 +191,7 @@ func openPorts(r store.Reader, from, to end) []int {
 		}
 		for _, g := range e.eni.Groups {
 			for rule := range store.SecurityRules.By(r, "group", g) {
-				if hasPorts(rule.Protocol) && !rule.IPv6Only() && !slices.Contains(out, rule.FromPort) {
+				if hasPorts(rule.Protocol) && (ipv6 || !rule.IPv6Only()) && !slices.Contains(out, rule.FromPort) {
 					out = append(out, rule.FromPort)
 				}
 			}
@@ -188,7 +199,7 @@ func openPorts(r store.Reader, from, to end) []int {
 		for acl := range store.NetworkACLs.By(r, "vpc", e.eni.VPC) {
 			for _, entry := range acl.Entries {
 				port := map[bool]int{true: entry.FromPort, false: entry.ToPort + 1}[entry.Allow]
-				if !entry.IPv6Only() && entry.ToPort > 0 && port > 0 && port <= 65535 && !slices.Contains(out, port) {
+				if entry.IPv6Only() == ipv6 && entry.ToPort > 0 && port > 0 && port <= 65535 && !slices.Contains(out, port) {
 					out = append(out, port)
 				}
 			}

@@ -57,6 +57,9 @@ func at(i *model.Interface, h model.Header) model.Hop {
 // enter takes a packet in from the internet.
 func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 	here := model.Hop{Kind: model.HopInternet, ID: g.ID, VPC: g.VPC, Header: h}
+	if h.Destination.Is6() {
+		return w.enterIPv6(g, here)
+	}
 	i := store.Interfaces.First(w.r, "public", h.Destination.String())
 	if i != nil && i.VPC == g.VPC && (i.Instance != "" || i.Kind != "") {
 		k := slices.IndexFunc(i.PrivateIPs(), func(a netip.Addr) bool { return publicOf(i, a) == h.Destination })
@@ -90,7 +93,7 @@ func publicOf(i *model.Interface, private netip.Addr) netip.Addr {
 // leave takes a packet out of an interface and on to where its subnet's routes lead.
 // origin is the interface that rules see as the source, nil once it was translated.
 func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interface) bool {
-	if i.SourceDestCheck && i.Kind == "" && !slices.Contains(i.PrivateIPs(), h.Source) {
+	if i.SourceDestCheck && i.Kind == "" && !Owns(i, h.Source) {
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
 	}
 	w.hop(at(i, h))
@@ -101,7 +104,7 @@ func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interfa
 	if subnet == nil {
 		return w.stop("UNKNOWN_RESOURCE", at(i, h))
 	}
-	if subnet.CIDR.Contains(h.Destination) {
+	if subnet.CIDR.Contains(h.Destination) || subnet.IPv6.CIDR.Contains(h.Destination) {
 		return w.arrive(i.VPC, h, subnet, origin)
 	}
 	if !w.acl(subnet, h, true) {
@@ -128,6 +131,8 @@ func (w *walker) route(i *model.Interface, subnet *model.Subnet, h model.Header,
 		return w.arrive(subnet.VPC, h, subnet, origin)
 	case "igw":
 		return w.toInternet(i, route.Target, here)
+	case "eigw":
+		return w.toEgressOnly(i, route.Target, here)
 	case "vgw":
 		return w.toVPNGateway(route.Target, here)
 	case "nat":
@@ -152,6 +157,9 @@ func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool 
 		return w.stop("BAD_STATE_ROUTE", here)
 	}
 	gate := model.Hop{Kind: model.HopInternet, ID: id, VPC: g.VPC, Header: h}
+	if h.Destination.Is6() {
+		return w.exitIPv6(gate, w.blockMode(i) != model.BlockOff)
+	}
 	public := publicOf(i, h.Source)
 	switch {
 	case h.Destination.IsPrivate():
@@ -164,19 +172,24 @@ func (w *walker) toInternet(i *model.Interface, id string, here model.Hop) bool 
 	h.Source = public
 	gate.Header = h
 	w.hop(gate)
+	return w.beyond(gate)
+}
+
+// beyond follows a packet that has left through a gateway.
+func (w *walker) beyond(gate model.Hop) bool {
 	if w.to.eni == nil {
-		return w.to.gateway == nil || w.to.gateway.ID == id || w.stop("NO_POSSIBLE_DESTINATION", gate)
+		return w.to.gateway == nil || w.to.gateway.ID == gate.ID || w.stop("NO_POSSIBLE_DESTINATION", gate)
 	}
 	// The destination is an interface with a public address: the packet comes in again.
 	for g := range store.InternetGateways.By(w.r, "vpc", w.to.eni.VPC) {
-		return w.enter(g, h)
+		return w.enter(g, gate.Header)
 	}
 	return w.stop("NO_POSSIBLE_DESTINATION", gate)
 }
 
 func (w *walker) throughNAT(id string, here model.Hop) bool {
 	n := store.NATGateways.Get(w.r, id)
-	if n == nil || n.State != model.NATAvailable {
+	if n == nil || n.State != model.NATAvailable || here.Header.Destination.Is6() { // there is no NAT64
 		return w.stop("BAD_STATE_ROUTE", here)
 	}
 	h := here.Header
@@ -205,7 +218,8 @@ func (w *walker) throughPeering(id string, here model.Hop, from *model.Subnet, o
 	}
 	gate := model.Hop{Kind: model.HopPeering, ID: id, VPC: here.VPC, Header: here.Header}
 	other := store.VPCs.Get(w.r, p.Other(here.VPC).VPC)
-	if other == nil || !slices.ContainsFunc(other.CIDRs(), func(c netip.Prefix) bool { return c.Contains(here.Header.Destination) }) {
+	contains := func(c netip.Prefix) bool { return c.Contains(here.Header.Destination) }
+	if other == nil || !slices.ContainsFunc(append(other.CIDRs(), other.IPv6CIDRs()...), contains) {
 		return w.stop("PCX_REQUIRES_ADDRESS_IN_VPC_CIDR", gate)
 	}
 	w.hop(gate)
@@ -219,12 +233,9 @@ func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *
 
 func (w *walker) arriveVia(vpc string, h model.Header, from *model.Subnet, origin *model.Interface, via string) bool {
 	for subnet := range store.Subnets.By(w.r, "vpc", vpc) {
-		if !subnet.CIDR.Contains(h.Destination) {
-			continue
-		}
-		if i := store.Interfaces.First(w.r, "address", store.Key(subnet.ID, h.Destination.String())); i != nil && i.LAN == "" {
+		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" {
 			source := ""
-			if origin != nil && slices.Contains(origin.PrivateIPs(), h.Source) {
+			if origin != nil && Owns(origin, h.Source) {
 				source = origin.ID
 			}
 			return w.deliver(i, h, from, source, via) && (w.arrivedAt(i, h) || w.stop("NO_POSSIBLE_DESTINATION", at(i, h)))
@@ -236,7 +247,7 @@ func (w *walker) arriveVia(vpc string, h model.Header, from *model.Subnet, origi
 // arrivedAt reports whether an interface is where the packet was to go.
 func (w *walker) arrivedAt(i *model.Interface, h model.Header) bool {
 	if w.to.eni == nil && w.to.gateway == nil {
-		return slices.Contains(i.PrivateIPs(), h.Destination)
+		return Owns(i, h.Destination)
 	}
 	return w.to.eni != nil && w.to.eni.ID == i.ID
 }
@@ -257,7 +268,7 @@ func (w *walker) deliver(i *model.Interface, h model.Header, from *model.Subnet,
 	if (i.Kind == "" || i.Kind == model.KindVPCEndpoint) && !w.groups(i, h, false, store.Interfaces.Get(w.r, origin)) {
 		return false
 	}
-	if i.SourceDestCheck && !slices.Contains(i.PrivateIPs(), h.Destination) {
+	if i.SourceDestCheck && !Owns(i, h.Destination) {
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
 	}
 	w.hop(at(i, h))
@@ -319,7 +330,7 @@ func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model
 	}
 	bits := -1
 	for _, route := range table.Routes {
-		for _, p := range prefixesOf(r, route.Destination, route.PrefixList) {
+		for _, p := range prefixesOf(r, cmp.Or(route.Destination, route.IPv6Destination), route.PrefixList) {
 			if p.Contains(to) && p.Bits() > bits {
 				best, bits = route, p.Bits()
 			}
@@ -357,6 +368,9 @@ func judgeACL(r store.Reader, subnet *model.Subnet, h model.Header, egress bool)
 			}
 		}
 		hop.Entry = model.ACLEntry{Number: 32767, Egress: egress, Protocol: "-1", CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0)}
+		if h.Destination.Is6() {
+			hop.Entry = model.ACLEntry{Number: 32768, Egress: egress, Protocol: "-1", IPv6CIDR: netip.PrefixFrom(netip.IPv6Unspecified(), 0)}
+		}
 		return hop, false
 	}
 	return hop, true // a subnet without an ACL: of a state that nobody made

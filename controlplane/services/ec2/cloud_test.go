@@ -53,7 +53,7 @@ func newCloudWith(t testing.TB, types *ec2.TypeTable) *cloud { return makeCloud(
 // newCloudOf is a cloud with quotas of its own.
 func newCloudOf(t testing.TB, quotas map[string]int) *cloud { return makeCloud(t, nil, quotas) }
 
-func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud {
+func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int, changes ...func(*ec2.Deps)) *cloud {
 	c := &cloud{t: t, db: store.NewMemory(), account: me, region: region}
 	deps := ec2.Deps{
 		Placement: scheduler.Policy{SpotReserve: 8},
@@ -70,6 +70,9 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int) *cloud
 		Variables: func(_ context.Context, host, instance string) ([]byte, error) {
 			return []byte(host + " " + instance), nil
 		},
+	}
+	for _, change := range changes {
+		change(&deps)
 	}
 	env := kit.Install(kit.Env{Keys: sealing}, ec2.With(deps), iam.New, sts.New)
 	c.reg, c.market = env.Registry, env.Loops()[0]

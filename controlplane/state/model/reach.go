@@ -54,6 +54,7 @@ const (
 	HopACL        = "network-acl"
 	HopRouteTable = "route-table"
 	HopInternet   = "internet-gateway"
+	HopEgressOnly = "egress-only-internet-gateway"
 	HopVPNGateway = "vpn-gateway"
 	HopNAT        = "nat-gateway"
 	HopPeering    = "vpc-peering-connection"

@@ -1951,10 +1951,8 @@ func (v *CreateNetworkInsightsPathRequest) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "SourceIp":
 			v.SourceIp = d.String(k)
-			d.Length(k, v.SourceIp, 0, 15)
 		case "DestinationIp":
 			v.DestinationIp = d.String(k)
-			d.Length(k, v.DestinationIp, 0, 15)
 		case "Source":
 			v.Source = d.String(k)
 		case "Destination":
@@ -10663,14 +10661,12 @@ func (v *PathRequestFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "SourceAddress":
 			v.SourceAddress = d.String(k)
-			d.Length(k, v.SourceAddress, 0, 15)
 		case "SourcePortRange":
 			if e := new(RequestFilterPortRange); d.Given(e, k) {
 				v.SourcePortRange = e
 			}
 		case "DestinationAddress":
 			v.DestinationAddress = d.String(k)
-			d.Length(k, v.DestinationAddress, 0, 15)
 		case "DestinationPortRange":
 			if e := new(RequestFilterPortRange); d.Given(e, k) {
 				v.DestinationPortRange = e

@@ -127,6 +127,11 @@ func ec2Resources(w *world) {
 	v["NetworkAclId"] = *ec2Do[gen.CreateNetworkAclResult](w, `CreateNetworkAcl {"VpcId":"$VpcId"}`).NetworkAcl.NetworkAclId
 	v["DisassociateVpcCidrBlock.AssociationId"] = *ec2Do[gen.AssociateVpcCidrBlockResult](w,
 		`AssociateVpcCidrBlock {"VpcId":"$VpcId","CidrBlock":"172.30.0.0/16"}`).CidrBlockAssociation.AssociationId
+	block := *ec2Do[gen.AssociateVpcCidrBlockResult](w, `AssociateVpcCidrBlock {"VpcId":"$VpcId","AmazonProvidedIpv6CidrBlock":true}`).
+		Ipv6CidrBlockAssociation.Ipv6CidrBlock
+	v["SubnetBlock"] = strings.Replace(block, "/56", "/64", 1)
+	v["DisassociateSubnetCidrBlock.AssociationId"] = *ec2Do[gen.AssociateSubnetCidrBlockResult](w,
+		`AssociateSubnetCidrBlock {"SubnetId":"$SubnetId","Ipv6CidrBlock":"$SubnetBlock"}`).Ipv6CidrBlockAssociation.AssociationId
 	v["SecurityGroupRuleId"] = *ec2Do[gen.DescribeSecurityGroupRulesResult](w, `DescribeSecurityGroupRules {}`).
 		SecurityGroupRules[0].SecurityGroupRuleId
 	v["Configs"] = `"LaunchTemplateConfigs":[{"LaunchTemplateSpecification":{"LaunchTemplateName":"fixture","Version":"1"}}]`

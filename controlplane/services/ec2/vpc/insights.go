@@ -76,10 +76,10 @@ func parseInsightsPath(in *gen.CreateNetworkInsightsPathRequest) (p model.Insigh
 		return p, err
 	}
 	if !p.Filters {
-		if p.AtSource.Source, err = parseAddress(in.SourceIp); err != nil {
+		if p.AtSource.Source, err = parsePathAddress(in.SourceIp); err != nil {
 			return p, err
 		}
-		if p.AtSource.Destination, err = parseAddress(in.DestinationIp); err != nil {
+		if p.AtSource.Destination, err = parsePathAddress(in.DestinationIp); err != nil {
 			return p, err
 		}
 		if port := ptr.Val(in.DestinationPort); in.DestinationPort != nil && (port < 1 || port > 65535) {
@@ -97,10 +97,10 @@ func insightsFilter(f *gen.PathRequestFilter) (h model.Header, err error) {
 	if f == nil {
 		return h, nil
 	}
-	if h.Source, err = parseAddress(f.SourceAddress); err != nil {
+	if h.Source, err = parsePathAddress(f.SourceAddress); err != nil {
 		return h, err
 	}
-	if h.Destination, err = parseAddress(f.DestinationAddress); err != nil {
+	if h.Destination, err = parsePathAddress(f.DestinationAddress); err != nil {
 		return h, err
 	}
 	if h.FromPort, err = insightsPort(f.SourcePortRange); err != nil {
@@ -137,6 +137,9 @@ func ownEnd(c *action.Call, id string) (err error) {
 func (a *API) createNetworkInsightsPath(c *action.Call, in *gen.CreateNetworkInsightsPathRequest) (*gen.CreateNetworkInsightsPathResult, error) {
 	p, err := parseInsightsPath(in)
 	if err != nil {
+		return nil, err
+	}
+	if err := checkPathFamily(c, &p); err != nil {
 		return nil, err
 	}
 	for _, id := range []string{p.Source, p.Destination} {
@@ -202,6 +205,7 @@ func arnOf(o model.Owned, id string) *string {
 		ids.Instance: "instance", ids.Interface: "network-interface", ids.InternetGateway: "internet-gateway", ids.InsightsPath: "network-insights-path",
 		ids.InsightsResult: "network-insights-analysis", ids.SecurityGroup: "security-group", ids.NetworkACL: "network-acl", ids.RouteTable: "route-table",
 		ids.NATGateway: "natgateway", ids.Peering: "vpc-peering-connection", ids.Subnet: "subnet", ids.VPC: "vpc", ids.VPNGateway: "vpn-gateway",
+		ids.EgressOnly: "egress-only-internet-gateway",
 	}
 	prefix, _, _ := strings.Cut(id, "-")
 	return new(o.ARNOf("ec2", types[prefix]+"/"+id))
@@ -264,9 +268,10 @@ func (a *API) startNetworkInsightsAnalysis(c *action.Call, in *gen.StartNetworkI
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "network-insights-analysis")
+	_, ipv6 := pathFamilies(p)
 	n := &model.InsightsAnalysis{
 		ID: ids.New(ids.InsightsResult), Owned: c.Owner(), Path: p.ID, Started: c.Now(), Tags: tags,
-		Result: withFilters(p, reach.Walk(c, reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p)})),
+		Result: withFilters(p, reach.Walk(c, reach.Query{Source: p.Source, Destination: p.Destination, Header: queryHeader(p), IPv6: ipv6})),
 	}
 	c.Made = n.ID
 	return &gen.StartNetworkInsightsAnalysisResult{NetworkInsightsAnalysis: toAnalysis(c, n)}, store.InsightsAnalyses.Put(c.Tx, n)

@@ -1,6 +1,7 @@
 package vpc
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
@@ -53,7 +54,7 @@ func toComponent(r store.Reader, o model.Owned, number int, h model.Hop) *gen.Pa
 		out.AttachedTo = component(r, o, i.Instance)
 	}
 	switch h.Kind {
-	case model.HopInterface, model.HopInternet, model.HopNAT:
+	case model.HopInterface, model.HopInternet, model.HopEgressOnly, model.HopNAT:
 		out.OutboundHeader = toAnalysisHeader(h.Header)
 	default:
 		out.InboundHeader = toAnalysisHeader(h.Header)
@@ -67,12 +68,7 @@ func portRange(from, to int) *gen.PortRange {
 
 func toAnalysisHeader(h model.Header) *gen.AnalysisPacketHeader {
 	out := &gen.AnalysisPacketHeader{Protocol: aclNumber(h.Protocol)}
-	for _, a := range resource.AddrValue(h.Source) {
-		out.SourceAddresses = append(out.SourceAddresses, a+"/32")
-	}
-	for _, a := range resource.AddrValue(h.Destination) {
-		out.DestinationAddresses = append(out.DestinationAddresses, a+"/32")
-	}
+	out.SourceAddresses, out.DestinationAddresses = hostRoute(h.Source), hostRoute(h.Destination)
 	if hasPorts(h.Protocol) && h.Protocol != protoICMP {
 		out.SourcePortRanges = []*gen.PortRange{portRange(h.FromPort, h.FromPort)}
 		out.DestinationPortRanges = []*gen.PortRange{portRange(h.ToPort, h.ToPort)}
@@ -92,7 +88,7 @@ func toAnalysisEntry(e model.ACLEntry) *gen.AnalysisAclRule {
 	if e.Number == 0 {
 		return nil
 	}
-	out := &gen.AnalysisAclRule{Cidr: new(e.CIDR.String()), Egress: &e.Egress, Protocol: protocolText(e.Protocol), RuleAction: new(ruleAction(e)), RuleNumber: new(int64(e.Number))}
+	out := &gen.AnalysisAclRule{Cidr: prefixText(cmp.Or(e.CIDR, e.IPv6CIDR)), Egress: &e.Egress, Protocol: protocolText(e.Protocol), RuleAction: new(ruleAction(e)), RuleNumber: new(int64(e.Number))}
 	if e.Protocol == numberTCP || e.Protocol == numberUDP {
 		out.PortRange = portRange(e.FromPort, e.ToPort)
 	}
@@ -112,9 +108,7 @@ func toAnalysisRule(s model.SecurityRule) *gen.AnalysisSecurityGroupRule {
 		return nil
 	}
 	out := &gen.AnalysisSecurityGroupRule{Direction: direction(s.Egress), Protocol: protocolText(s.Protocol), SecurityGroupId: ptr.NonZero(s.Source), PrefixListId: ptr.NonZero(s.PrefixList)}
-	if s.CIDR.IsValid() {
-		out.Cidr = new(s.CIDR.String())
-	}
+	out.Cidr = prefixText(rangeOf(&s))
 	if s.Protocol == protoTCP || s.Protocol == protoUDP {
 		out.PortRange = portRange(s.FromPort, s.ToPort)
 	}
@@ -133,14 +127,14 @@ func toAnalysisRoute(x model.Route) *gen.AnalysisRouteTableRoute {
 		return nil
 	}
 	out := &gen.AnalysisRouteTableRoute{DestinationPrefixListId: ptr.NonZero(x.PrefixList), Origin: &x.Origin}
-	if x.Destination.IsValid() {
-		out.DestinationCidr = new(x.Destination.String())
-	}
+	out.DestinationCidr = prefixText(cmp.Or(x.Destination, x.IPv6Destination))
 	switch kind, _, _ := strings.Cut(x.Target, "-"); kind {
 	case ids.NATGateway:
 		out.NatGatewayId = &x.Target
 	case ids.Peering:
 		out.VpcPeeringConnectionId = &x.Target
+	case ids.EgressOnly:
+		out.EgressOnlyInternetGatewayId = &x.Target
 	case ids.Interface:
 		out.NetworkInterfaceId = &x.Target
 	default:
