@@ -173,6 +173,7 @@ func python(value any) string {
 // rule are the arguments of a security group's rule.
 const rule = ` security_group_id=GroupId ip_protocol=IpPermissions.IpProtocol from_port=IpPermissions.FromPort to_port=IpPermissions.ToPort
 	cidr_ipv4=IpPermissions.IpRanges.CidrIp description=IpPermissions.IpRanges.Description
+	cidr_ipv6=IpPermissions.Ipv6Ranges.CidrIpv6 description=IpPermissions.Ipv6Ranges.Description
 	prefix_list_id=IpPermissions.PrefixListIds.PrefixListId referenced_security_group_id=IpPermissions.UserIdGroupPairs.GroupId`
 
 // resources has, by action, Terraform's resource and where its arguments are in the request; of a list the first item counts.
@@ -188,7 +189,7 @@ var resources = map[string]string{
 	"AuthorizeSecurityGroupIngress": "aws_vpc_security_group_ingress_rule" + rule,
 	"AuthorizeSecurityGroupEgress":  "aws_vpc_security_group_egress_rule" + rule,
 	"CreateNetworkAclEntry": `aws_network_acl_rule network_acl_id=NetworkAclId rule_number=RuleNumber egress=Egress protocol=Protocol rule_action=RuleAction
-		cidr_block=CidrBlock from_port=PortRange.From to_port=PortRange.To icmp_type=IcmpTypeCode.Type icmp_code=IcmpTypeCode.Code`,
+		cidr_block=CidrBlock ipv6_cidr_block=Ipv6CidrBlock from_port=PortRange.From to_port=PortRange.To icmp_type=IcmpTypeCode.Type icmp_code=IcmpTypeCode.Code`,
 	"CreateTags":       "aws_ec2_tag resource_id=Resources key=Tags.Key value=Tags.Value",
 	"StartInstances":   `aws_ec2_instance_state instance_id=InstanceIds state="running"`,
 	"StopInstances":    `aws_ec2_instance_state instance_id=InstanceIds state="stopped"`,

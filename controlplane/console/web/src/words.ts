@@ -388,7 +388,7 @@ export const words = {
     every: "All traffic",
     anyone: "Any address",
     covered: (by: string) => `Redundant: covered by “${by}”`,
-    ipv6: "Never applies: this network does not support IPv6",
+    ipv6: "Never applies: the VPC has no IPv6 block",
     shadowed: (by: string) => `Never applies: rule ${by} matches first`,
     partly: (by: string) => `Partly overridden by rule ${by}`,
     who: "CIDR block or security group ID",

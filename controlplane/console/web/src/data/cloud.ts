@@ -20,6 +20,8 @@ export interface Instance {
   readonly state: State;
   readonly why: string; // why it is not running, if that is not what was asked for
   readonly address: string;
+  /** The first IPv6 address of the primary interface, or empty. */
+  readonly ipv6: string;
   readonly publicAddress: string;
   readonly region: string;
   readonly zone: string;
@@ -99,6 +101,7 @@ export function instanceOf(n: Node, region: string): Instance {
     state: stateOf(n.text("instanceState", "name"), n.text("stateReason", "code")),
     why: n.text("stateReason", "message").replace(/^(Server|Client)\.[A-Za-z]+: /, ""),
     address: n.text("privateIpAddress"),
+    ipv6: n.text("ipv6Address"),
     publicAddress: n.text("ipAddress"),
     zone: n.text("placement", "availabilityZone"),
     type: n.text("instanceType"),
@@ -338,7 +341,7 @@ export function matching(list: readonly Instance[], text: string): readonly Inst
   if (wanted.length === 0) return list;
   const hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
   return list.filter((i) => {
-    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`.toLowerCase();
+    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.ipv6} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`.toLowerCase();
     return wanted.every((w) => all.includes(w));
   });
 }

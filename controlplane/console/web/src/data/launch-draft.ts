@@ -23,6 +23,8 @@ export interface Draft extends TypedSize {
   /** GiB of the root volume. Empty is the image's size. */
   readonly disk: string;
   readonly subnet: string;
+  /** Whether to assign an IPv6 address. Null leaves that to the subnet. */
+  readonly ipv6: boolean | null;
   /** The ARN of a LAN, or empty. */
   readonly lan: string;
   readonly lanOnly: boolean;
@@ -38,7 +40,7 @@ export interface Draft extends TypedSize {
 
 export const emptyDraft: Draft = {
   name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "t3.micro", vcpus: "2", memory: "1", disk: "",
-  subnet: "", lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
+  subnet: "", ipv6: null, lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
 };
 
 /** An offer, the values to start with, and remarks about those values. */
@@ -88,7 +90,7 @@ async function startLike(id: string): Promise<Start> {
   const size = offer.sizes.find((s) => s.name === i.type);
   const name = i.name === "" ? "" : (namesOf(numberingOf(i.name), 1)[0] ?? "");
   const key = i.key === "" || offer.keys.includes(i.key) ? i.key : newKey;
-  const network = { subnet: i.subnet, lan: i.outpost, lanOnly: i.lanOnly, ...groupsLike(i, offer) };
+  const network = { subnet: i.subnet, ipv6: i.ipv6 !== "", lan: i.outpost, lanOnly: i.lanOnly, ...groupsLike(i, offer) };
   const copied = { name, key, data, disk, profile: profileIn(described), ...network, ...(size && typedSize(size)) };
   return { offer, notes, values: { ...values, ...copied } };
 }

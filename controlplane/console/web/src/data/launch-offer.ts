@@ -25,6 +25,9 @@ export interface Subnet {
   readonly vpc: string;
   readonly isDefault: boolean;
   readonly publicAddresses: boolean;
+  /** The subnet has an IPv6 block, and it assigns an IPv6 address by default. */
+  readonly dualStack: boolean;
+  readonly assignsIPv6: boolean;
   /** The ARN of the subnet's LAN, and the device index at which its interfaces are on that LAN. Both can be empty. */
   readonly outpost: string;
   readonly localIndex: string;
@@ -66,6 +69,7 @@ const imageOf = (n: Node): Image => ({
 const subnetOf = (n: Node): Subnet => ({
   id: n.text("subnetId"), name: n.tags()["Name"] ?? n.text("cidrBlock"), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
   isDefault: n.text("defaultForAz") === "true", publicAddresses: n.text("mapPublicIpOnLaunch") === "true",
+  dualStack: n.list("ipv6CidrBlockAssociationSet").length > 0, assignsIPv6: n.text("assignIpv6AddressOnCreation") === "true",
   outpost: n.text("outpostArn"), localIndex: n.text("enableLniAtDeviceIndex"),
 });
 

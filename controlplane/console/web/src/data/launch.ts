@@ -52,6 +52,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports } : null,
     root: { device: offer.images.find((i) => i.id === d.image)?.rootDevice ?? "", size: Number(d.disk) || 0 },
+    ipv6Count: d.ipv6 === null || lan !== null || subnetOf(d, offer)?.dualStack !== true ? null : Number(d.ipv6),
     lan, ...(lan?.only === true ? { groups: [], newGroup: null } : {}),
   };
   if (lan?.subnet === "") return { order, size: size instanceof Error ? null : size, invalid: new Error(lanWords.launch.needsSubnet(lan.name)) };
@@ -62,7 +63,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
 export function paramsOf(o: Order): Params {
   const tags = tagsOf(o).flatMap(([key, value], n) => [[`TagSpecification.1.Tag.${n + 1}.Key`, key], [`TagSpecification.1.Tag.${n + 1}.Value`, value]]);
   return {
-    ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count,
+    ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count, Ipv6AddressCount: o.ipv6Count ?? undefined,
     ...(o.lan === null ? { SecurityGroupId: o.groups, SubnetId: o.subnet || undefined } : lanInterfaces(o.lan, o.subnet, o.groups)),
     KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: base64(o.data) || undefined,
     ...(o.root.size === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": o.root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size }),

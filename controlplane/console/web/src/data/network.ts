@@ -11,6 +11,8 @@ export interface Subnet {
   readonly id: string;
   readonly name: string;
   readonly cidr: string;
+  /** The IPv6 block, or empty. */
+  readonly ipv6: string;
   readonly zone: string;
   readonly free: string;
   /** Ids of the ways that its routes lead to, and of those whose target is gone. */
@@ -39,11 +41,13 @@ export async function namesOf(region: string): Promise<(id: string) => string> {
 const targets = ["gatewayId", "natGatewayId", "vpcPeeringConnectionId", "egressOnlyInternetGatewayId", "transitGatewayId", "networkInterfaceId"];
 const order = Object.keys(w.ways);
 
+const ipv6Of = (subnet: Node): string => subnet.text("ipv6CidrBlockAssociationSet", "item", "ipv6CidrBlock");
+
 /** A table's targets, except the network itself; those that are gone apart. */
-function routesOf(table: Node | undefined): { ways: readonly string[]; lost: readonly string[] } {
+function routesOf(table: Node | undefined, ipv6: boolean): { ways: readonly string[]; lost: readonly string[] } {
   const ways = new Set<string>(), lost = new Set<string>();
   for (const r of table?.list("routeSet") ?? []) {
-    if (r.text("destinationIpv6CidrBlock") !== "") continue; // it carries no traffic
+    if (!ipv6 && r.text("destinationIpv6CidrBlock") !== "") continue; // it carries no traffic
     const to = targets.map((t) => r.text(t)).find((t) => t !== "") ?? "";
     if (to !== "" && to !== "local") (r.text("state") === "blackhole" ? lost : ways).add(to);
   }
@@ -67,7 +71,8 @@ export async function networksOf(region: string): Promise<readonly Vpc[]> {
     const main = own.find((t) => t.list("associationSet").some((a) => a.text("main") === "true"));
     const inside = subnets.list("subnetSet").filter((s) => s.text("vpcId") === id).map((s): Subnet => ({
       id: s.text("subnetId"), name: s.tags()["Name"] ?? "", cidr: s.text("cidrBlock"), zone: s.text("availabilityZone"), free: s.text("availableIpAddressCount"),
-      ...routesOf(own.find((t) => t.list("associationSet").some((a) => a.text("subnetId") === s.text("subnetId"))) ?? main),
+      ipv6: ipv6Of(s),
+      ...routesOf(own.find((t) => t.list("associationSet").some((a) => a.text("subnetId") === s.text("subnetId"))) ?? main, ipv6Of(s) !== ""),
     }));
     inside.sort((a, b) => (a.name || a.cidr).localeCompare(b.name || b.cidr, "en", { numeric: true }));
     const ways = [...new Set(inside.flatMap((s) => [...s.ways, ...s.lost]))].map(wayOf);

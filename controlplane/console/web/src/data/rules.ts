@@ -9,7 +9,7 @@ export interface Rule {
   readonly peer: string; // a block, a group or a prefix list
 }
 
-/** Whether a rule is only for IPv6. Mica stores such a rule, but it matches no packet. */
+/** Whether a rule is only for IPv6. It matches no packet while its VPC has no IPv6 block. */
 export const ipv6Only = (r: Pick<Rule, "peer" | "protocol">): boolean => r.peer.includes(":") || r.protocol === "icmpv6";
 
 interface Block { readonly bits: number; readonly of: 32 | 128; readonly at: bigint }
@@ -27,11 +27,11 @@ function block(text: string): Block | null {
 }
 
 /** Whether a's peers are all among b's. Groups and lists are their own alone, or anybody's. */
-function within(a: string, b: string): boolean {
+function within(a: string, b: string, dualStack = false): boolean {
   if (a === b) return true;
   const x = block(a), y = block(b);
   if (y === null) return false;
-  if (x === null) return y.bits === 0 && y.of === 32;
+  if (x === null) return y.bits === 0 && y.of === 32 && !dualStack; // a group or a list can have IPv6 addresses too
   return x.of === y.of && x.bits >= y.bits && x.at >> BigInt(x.of - y.bits) === y.at >> BigInt(y.of - y.bits);
 }
 
@@ -42,7 +42,7 @@ const ports = (a: Rule, b: Rule): boolean =>
   b.protocol === "-1" || a.protocol === b.protocol && (everything(b) || !everything(a) && (icmp(a) ? a.from === b.from && (b.to === -1 || a.to === b.to) : a.from >= b.from && a.to <= b.to));
 
 /** Whether b lets through, or stops, all that a does. */
-export const covers = (b: Rule, a: Rule): boolean => a.egress === b.egress && ports(a, b) && within(a.peer, b.peer);
+export const covers = (b: Rule, a: Rule, dualStack = false): boolean => a.egress === b.egress && ports(a, b) && within(a.peer, b.peer, dualStack);
 
 /** Whether there is a packet that both are about. */
 export function overlap(a: Rule, b: Rule): boolean {

@@ -10,6 +10,8 @@ export interface Order {
   readonly count: number;
   readonly key: string;
   readonly subnet: string;
+  /** The number of IPv6 addresses. Null leaves it to the subnet. */
+  readonly ipv6Count: number | null;
   readonly lan: LANOrder | null;
   readonly groups: readonly string[];
   /** The security group to create first, if any. */
@@ -93,6 +95,7 @@ function shellLaunch(o: Order): string {
     o.key !== "" && `--key-name ${quoted(o.key)}`,
     o.lan !== null && `--network-interfaces ${shellInterfaces(o, o.lan)}`,
     o.lan === null && o.subnet !== "" && `--subnet-id ${o.subnet}`,
+    o.ipv6Count !== null && `--ipv6-address-count ${o.ipv6Count}`,
     o.lan === null && hasGroups(o) && `--security-group-ids ${groupIDs(o, '"$group"', quoted).join(" ")}`,
     o.profile !== "" && `--iam-instance-profile ${quoted(py({ Name: o.profile }))}`,
     o.root.size > 0 && `--block-device-mappings ${quoted(disks(o))}`,
@@ -114,6 +117,7 @@ function hclLaunch(o: Order): string {
     o.key !== "" && `key_name = ${hcl(o.key)}`,
     o.lan !== null && "launch_template { id = aws_launch_template.this.id }",
     o.lan === null && o.subnet !== "" && `subnet_id = ${hcl(o.subnet)}`,
+    o.ipv6Count !== null && `ipv6_address_count = ${o.ipv6Count}`,
     o.lan === null && hasGroups(o) && `vpc_security_group_ids = [${groupIDs(o, "aws_security_group.this.id", hcl).join(", ")}]`,
     o.profile !== "" && `iam_instance_profile = ${hcl(o.profile)}`,
     o.root.size > 0 && `root_block_device { volume_size = ${o.root.size} }`,
@@ -128,6 +132,7 @@ function pyLaunch(o: Order): string {
     o.key !== "" && `KeyName=${py(o.key)}`,
     o.lan !== null && `NetworkInterfaces=[${pyInterfaces(o, o.lan)}]`,
     o.lan === null && o.subnet !== "" && `SubnetId=${py(o.subnet)}`,
+    o.ipv6Count !== null && `Ipv6AddressCount=${o.ipv6Count}`,
     o.lan === null && hasGroups(o) && `SecurityGroupIds=[${groupIDs(o, "group", py).join(", ")}]`,
     o.profile !== "" && `IamInstanceProfile=${py({ Name: o.profile })}`,
     o.root.size > 0 && `BlockDeviceMappings=${disks(o)}`,

@@ -4,6 +4,7 @@ import { net } from "../words/network.ts";
 import { ec2 } from "./api.ts";
 import { formatBlock, freeBlock, parseBlock, toCIDR, type Block } from "./cidr.ts";
 import { createInternetGateway, createNatGateway } from "./gateways.ts";
+import { createEgressGateway, freeSubnetIPv6Block, setAssignIPv6 } from "./ipv6.ts";
 import { describe, tagged, type Resource } from "./resources.ts";
 
 export interface VpcOrder {
@@ -13,9 +14,17 @@ export interface VpcOrder {
   readonly public: boolean;
   readonly private: boolean;
   readonly nat: boolean;
+  readonly ipv6: boolean;
 }
 
-export interface NewSubnet { readonly name: string; readonly cidr: string; readonly zone: string; readonly public: boolean }
+export interface NewSubnet {
+  readonly name: string;
+  readonly cidr: string;
+  readonly zone: string;
+  readonly public: boolean;
+  /** The subnet gets the next free IPv6 block, and assigns IPv6 addresses on launch. */
+  readonly ipv6: boolean;
+}
 
 /** The prefix lengths of the largest VPC, of a usual subnet, and of the smallest subnet. */
 const largest = 16, usual = 24, smallest = 28;
@@ -52,17 +61,19 @@ export function planSubnets(o: VpcOrder): NewSubnet[] {
     const block = freeBlock(whole, bits, taken);
     if (block === undefined) throw new Error(net.vpc.tooSmall(formatBlock(whole), wanted.length));
     taken.push(block);
-    return { name: `${o.name || "vpc"}-${kind}-${zone.slice(-1)}`, cidr: formatBlock(block), zone, public: kind === "public" };
+    return { name: `${o.name || "vpc"}-${kind}-${zone.slice(-1)}`, cidr: formatBlock(block), zone, public: kind === "public", ipv6: o.ipv6 };
   });
 }
 
 /** Creates a subnet and returns its ID. With an empty `table` it uses the VPC's main route table. */
 export async function createSubnet(region: string, vpc: string, s: NewSubnet, table: string, work: Work): Promise<string> {
   work.progress(net.creating(`${net.kinds.subnet} ${s.name || s.cidr}`));
-  const params = { VpcId: vpc, CidrBlock: s.cidr, AvailabilityZone: s.zone, ...tagged("subnet", { Name: s.name }) };
+  const Ipv6CidrBlock = s.ipv6 ? await freeSubnetIPv6Block(region, vpc) : undefined;
+  const params = { VpcId: vpc, CidrBlock: s.cidr, Ipv6CidrBlock, AvailabilityZone: s.zone, ...tagged("subnet", { Name: s.name }) };
   const id = (await ec2(region, "CreateSubnet", params)).text("subnet", "subnetId");
   work.undo(id, () => ec2(region, "DeleteSubnet", { SubnetId: id }));
   if (s.public) await ec2(region, "ModifySubnetAttribute", { SubnetId: id, "MapPublicIpOnLaunch.Value": true });
+  if (s.ipv6) await setAssignIPv6(region, id, true);
   if (table !== "") await ec2(region, "AssociateRouteTable", { RouteTableId: table, SubnetId: id });
   return id;
 }
@@ -78,7 +89,8 @@ export async function createRouteTable(region: string, vpc: string, name: string
 export async function createVpc(region: string, o: VpcOrder, work: Work): Promise<void> {
   const subnets = planSubnets(o);
   work.progress(net.creating(net.kinds.vpc));
-  const vpc = (await ec2(region, "CreateVpc", { CidrBlock: toCIDR(o.cidr), ...tagged("vpc", { Name: o.name }) })).text("vpc", "vpcId");
+  const params = { CidrBlock: toCIDR(o.cidr), AmazonProvidedIpv6CidrBlock: o.ipv6 || undefined, ...tagged("vpc", { Name: o.name }) };
+  const vpc = (await ec2(region, "CreateVpc", params)).text("vpc", "vpcId");
   work.undo(vpc, () => ec2(region, "DeleteVpc", { VpcId: vpc }));
   await ec2(region, "ModifyVpcAttribute", { VpcId: vpc, "EnableDnsHostnames.Value": true });
   const publicTable = o.public ? await createRouteTable(region, vpc, `${o.name}-public`, work) : "";
@@ -86,6 +98,11 @@ export async function createVpc(region: string, o: VpcOrder, work: Work): Promis
   if (o.public) {
     const gateway = await createInternetGateway(region, `${o.name}-internet`, vpc, work);
     await ec2(region, "CreateRoute", { RouteTableId: publicTable, DestinationCidrBlock: "0.0.0.0/0", GatewayId: gateway });
+    if (o.ipv6) await ec2(region, "CreateRoute", { RouteTableId: publicTable, DestinationIpv6CidrBlock: "::/0", GatewayId: gateway });
+  }
+  if (o.private && o.ipv6) {
+    const gateway = await createEgressGateway(region, `${o.name}-egress`, vpc, work);
+    await ec2(region, "CreateRoute", { RouteTableId: privateTable, DestinationIpv6CidrBlock: "::/0", EgressOnlyInternetGatewayId: gateway });
   }
   const ids: string[] = [];
   for (const s of subnets) ids.push(await createSubnet(region, vpc, s, s.public ? publicTable : privateTable, work));

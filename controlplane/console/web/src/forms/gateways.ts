@@ -1,8 +1,10 @@
 /** Forms for internet gateways and NAT gateways. */
 import { ec2 } from "../data/api.ts";
 import { createInternetGateway, createNatGateway, deleteInternetGateway, deleteNatGateway, natAddressTag } from "../data/gateways.ts";
+import { createEgressGateway } from "../data/ipv6.ts";
 import { describe, type Resource } from "../data/resources.ts";
 import type { Choice, Form } from "../parts/form.ts";
+import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { byLabel, choiceOf, inSelectedVpc, nameField, vpcField } from "./network-fields.ts";
 
@@ -46,6 +48,21 @@ export const deleteInternetGatewayForm = (g: Resource, vpcName: string): Form =>
   danger: true,
   text: attachedTo(g) === "" ? w.goes(g.label) : `${w.goes(g.label)} ${w.cutOff(vpcName)}`,
   run: () => deleteInternetGateway(g.region, g.id, attachedTo(g)),
+});
+
+export const createEgressGatewayForm: Form = {
+  action: ipv6Words.egress.create,
+  text: ipv6Words.egress.help,
+  regional: true,
+  fields: [nameField(), vpcField],
+  run: (v, work) => createEgressGateway(v.region, v.text("name"), v.text("vpc"), work),
+};
+
+export const deleteEgressGatewayForm = (g: Resource): Form => ({
+  action: ipv6Words.egress.delete,
+  danger: true,
+  text: ipv6Words.egress.goes(g.label),
+  run: () => ec2(g.region, "DeleteEgressOnlyInternetGateway", { EgressOnlyInternetGatewayId: g.id }),
 });
 
 async function addressChoices(region: string): Promise<Choice[]> {

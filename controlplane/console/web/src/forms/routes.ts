@@ -1,11 +1,12 @@
 /** Forms for route tables and their routes. */
 import { ec2, type Node, type Params } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
-import { describe, rename, requirePermission, type Resource } from "../data/resources.ts";
+import { describe, ifPermitted, rename, requirePermission, type Resource } from "../data/resources.ts";
 import { createRouteTable } from "../data/vpc-create.ts";
 import { activePeerings, withKind } from "../data/vpc-delete.ts";
 import type { Choice, Form, FormField } from "../parts/form.ts";
 import { net } from "../words/network.ts";
+import { attachedTo } from "./gateways.ts";
 import { instanceChoices, nameField, vpcField } from "./network-fields.ts";
 
 const w = net.route;
@@ -50,18 +51,19 @@ function destinationParam(text: string): Params {
 }
 
 function targetParam(id: string): Params {
-  const name = { nat: "NatGatewayId", pcx: "VpcPeeringConnectionId", i: "InstanceId" }[id.split("-")[0] ?? ""];
+  const name = { nat: "NatGatewayId", pcx: "VpcPeeringConnectionId", i: "InstanceId", eigw: "EgressOnlyInternetGatewayId" }[id.split("-")[0] ?? ""];
   return { [name ?? "GatewayId"]: id };
 }
 
 async function targetChoices({ region, node }: Resource): Promise<Choice[]> {
   const vpc = node.text("vpcId");
-  const [internet, nats, peerings, instances] = await Promise.all([
+  const [internet, nats, peerings, instances, egress] = await Promise.all([
     describe(region, "internet", { "attachment.vpc-id": vpc }), describe(region, "nat", { "vpc-id": vpc, state: ["pending", "available"] }),
-    activePeerings(region, vpc), instanceChoices((i) => i.vpc === vpc),
+    activePeerings(region, vpc), instanceChoices((i) => i.vpc === vpc), ifPermitted(describe(region, "egress")),
   ]);
+  const ownEgress = egress?.filter((g) => attachedTo(g) === vpc) ?? [];
   return [
-    ...[...internet, ...nats, ...peerings].map((r) => ({ value: r.id, label: withKind(r) })),
+    ...[...internet, ...ownEgress, ...nats, ...peerings].map((r) => ({ value: r.id, label: withKind(r) })),
     ...instances.map((c) => ({ ...c, label: `${net.kinds.instance} ${c.label}` })),
   ];
 }

@@ -1,10 +1,12 @@
 /** Forms that create, edit and delete a subnet. */
 import { ec2, type Node } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
+import { ipv6BlocksOf, setAssignIPv6, setSubnetIPv6 } from "../data/ipv6.ts";
 import { describe, rename, type Resource } from "../data/resources.ts";
 import { createSubnet, suggestSubnetBlock } from "../data/vpc-create.ts";
 import { ownerOf, refuseIfUsed } from "../data/vpc-delete.ts";
 import { choicesOf, type Form } from "../parts/form.ts";
+import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 import { byLabel, choiceOf, choicesInVpc, nameField, vpcField, zonesOf } from "./network-fields.ts";
@@ -26,10 +28,12 @@ export const createSubnetForm: Form = {
       choices: async (v) => [mainTable, ...(await choicesInVpc(v.region, "table", v.text("vpc")))],
     },
     { kind: "check", name: "public", label: w.public, help: w.publicHelp },
+    { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp },
   ],
   run: async (v, work) => {
     const cidr = v.text("cidr") === "" ? await suggestSubnetBlock(v.region, v.text("vpc")) : toCIDR(v.text("cidr"));
-    await createSubnet(v.region, v.text("vpc"), { name: v.text("name"), cidr, zone: v.text("zone"), public: v.checked("public") }, v.text("table"), work);
+    const subnet = { name: v.text("name"), cidr, zone: v.text("zone"), public: v.checked("public"), ipv6: v.checked("ipv6") };
+    await createSubnet(v.region, v.text("vpc"), subnet, v.text("table"), work);
   },
 };
 
@@ -66,6 +70,7 @@ export async function editSubnetForm(region: string, id: string): Promise<Form> 
   const [tables, acls] = await Promise.all([describe(region, "table", inVpc), describe(region, "acl", inVpc)]);
   const table = associationOf(tables, id)?.id ?? "", acl = associationOf(acls, id)?.id ?? "";
   const isPublic = subnet.node.text("mapPublicIpOnLaunch") === "true";
+  const ipv6 = ipv6BlocksOf(subnet.node).length > 0, assigns = subnet.node.text("assignIpv6AddressOnCreation") === "true";
   return {
     action: w.edit,
     text: w.editHelp,
@@ -74,12 +79,16 @@ export async function editSubnetForm(region: string, id: string): Promise<Form> 
       { kind: "select", name: "table", label: w.table, initial: table, choices: [mainTable, ...byLabel(tables.map(choiceOf))] },
       { kind: "select", name: "acl", label: w.acl, initial: acl, choices: byLabel(acls.map(choiceOf)) },
       { kind: "check", name: "public", label: w.public, help: w.publicHelp, initial: isPublic },
+      { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp, initial: ipv6 },
+      { kind: "check", name: "assigns", label: ipv6Words.subnet.assign, initial: assigns, when: (v) => v.checked("ipv6") },
     ],
     run: async (v) => {
       await rename(subnet, v.text("name"));
       if (v.text("table") !== table) await setRouteTable(subnet, v.text("table"));
       if (v.text("acl") !== acl) await setACL(subnet, v.text("acl"));
       if (v.checked("public") !== isPublic) await ec2(region, "ModifySubnetAttribute", { SubnetId: id, "MapPublicIpOnLaunch.Value": !isPublic });
+      if (v.checked("ipv6") !== ipv6) await setSubnetIPv6(subnet, !ipv6);
+      if (v.checked("ipv6") && v.checked("assigns") !== assigns) await setAssignIPv6(region, id, !assigns);
     },
   };
 }

@@ -2,10 +2,12 @@
 import type { VNode } from "preact";
 import { ec2 } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
+import { ipv6BlocksOf, setVpcIPv6 } from "../data/ipv6.ts";
 import { rename, type Resource } from "../data/resources.ts";
 import { createVpc, planSubnets, suggestVpcBlock, type VpcOrder } from "../data/vpc-create.ts";
 import { deleteVpc, partsOf, withKind } from "../data/vpc-delete.ts";
 import type { Form, Values } from "../parts/form.ts";
+import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { nameField, zonesOf } from "./network-fields.ts";
 
@@ -13,7 +15,7 @@ const w = net.vpc;
 
 const orderOf = (v: Values): VpcOrder => ({
   name: v.text("name"), cidr: v.text("cidr"), zones: v.text("zones").split(" ").filter((z) => z !== ""),
-  public: v.checked("public"), private: v.checked("private"), nat: v.checked("nat"),
+  public: v.checked("public"), private: v.checked("private"), nat: v.checked("nat"), ipv6: v.checked("ipv6"),
 });
 
 /** The subnets that the wizard will create, or why it cannot. */
@@ -44,6 +46,7 @@ export async function vpcWizard(): Promise<Form> {
       { kind: "check", name: "public", label: w.public, help: w.publicHelp, initial: true },
       { kind: "check", name: "private", label: w.private, initial: true },
       { kind: "check", name: "nat", label: w.nat, help: w.natHelp, when: (v) => v.checked("public") && v.checked("private") },
+      { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.vpc.wizardHelp },
     ],
     run: (v, work) => createVpc(v.region, orderOf(v), work),
   };
@@ -54,17 +57,20 @@ export async function editVpcForm(vpc: Resource): Promise<Form> {
   const isOn = async (attribute: string): Promise<boolean> =>
     (await ec2(vpc.region, "DescribeVpcAttribute", { VpcId: vpc.id, Attribute: attribute })).text(attribute, "value") === "true";
   const [dns, hostnames] = await Promise.all([isOn("enableDnsSupport"), isOn("enableDnsHostnames")]);
+  const ipv6 = ipv6BlocksOf(vpc.node).length > 0;
   return {
     action: w.edit,
     fields: [
       nameField(vpc.name),
       { kind: "check", name: "dns", label: w.dns, help: w.dnsHelp, initial: dns },
       { kind: "check", name: "hostnames", label: w.hostnames, help: w.hostnamesHelp, initial: hostnames },
+      { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.vpc.editHelp, initial: ipv6 },
     ],
     run: async (v) => {
       await rename(vpc, v.text("name"));
       if (v.checked("dns") !== dns) await ec2(vpc.region, "ModifyVpcAttribute", { VpcId: vpc.id, "EnableDnsSupport.Value": !dns });
       if (v.checked("hostnames") !== hostnames) await ec2(vpc.region, "ModifyVpcAttribute", { VpcId: vpc.id, "EnableDnsHostnames.Value": !hostnames });
+      if (v.checked("ipv6") !== ipv6) await setVpcIPv6(vpc, !ipv6);
     },
   };
 }

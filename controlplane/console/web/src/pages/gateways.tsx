@@ -1,12 +1,14 @@
-/** Internet gateways and NAT gateways. */
+/** Internet gateways, egress-only gateways and NAT gateways. */
 import type { VNode } from "preact";
 import { describe, labelsOf } from "../data/resources.ts";
 import {
   attachGatewayForm, attachedTo, createInternetGatewayForm, createNatGatewayForm, deleteInternetGatewayForm, deleteNatGatewayForm, detachGatewayForm,
+  createEgressGatewayForm, deleteEgressGatewayForm,
 } from "../forms/gateways.ts";
 import { Called, Id } from "../parts/cells.tsx";
 import { List, formDeed, type Thing } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
+import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 
 async function internetRows(region: string): Promise<Thing[]> {
@@ -22,6 +24,15 @@ async function internetRows(region: string): Promise<Thing[]> {
       ],
     };
   });
+}
+
+async function egressRows(region: string): Promise<Thing[]> {
+  const [gateways, label] = await Promise.all([describe(region, "egress"), labelsOf(region, "vpc")]);
+  return gateways.map((g) => ({
+    id: g.id,
+    cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, label(attachedTo(g))],
+    deeds: [formDeed(net.delete, () => deleteEgressGatewayForm(g))],
+  }));
 }
 
 async function natRows(region: string): Promise<Thing[]> {
@@ -48,6 +59,10 @@ export const Gateways = (): VNode => (
     <List
       polled title={net.nat.title} none={net.nat.none} create={[createNatGatewayForm]} load={natRows}
       columns={[["Name"], ["State"], ["Public IP", "p2"], ["Subnet", "p2"], ["VPC", "p3"]]}
+    />
+    <List
+      title={ipv6Words.egress.title} none={ipv6Words.egress.none} create={[createEgressGatewayForm]} load={egressRows}
+      columns={[["Name"], ["ID", "p3"], ["VPC", "long"]]}
     />
   </>
 );

@@ -10,6 +10,7 @@ import { Actions, toInstances } from "./instances.tsx";
 import { Details } from "./details.tsx";
 import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
+import { InstanceIPv6 } from "./instance-ipv6.tsx";
 import { InstanceLANs } from "./instance-lans.tsx";
 import { Reach } from "./reach.tsx";
 import { Screen } from "./screen.tsx";
@@ -64,6 +65,7 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
       <div class="thirds">
         {i.outpost !== "" && <InstanceLANs i={i} />}
         {!i.lanOnly && <Reach i={i} />}
+        <InstanceIPv6 key={id} i={i} />
         <Volumes i={i} />
         <Snapshots i={i} />
         <LastStart i={i} />

@@ -8,6 +8,7 @@ import { sizeLabel, suitable, typedSize, type Size } from "../data/sizes.ts";
 import { Field, Part } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { settingWords, sizeWords } from "../words/instance-settings.ts";
+import { ipv6Words } from "../words/ipv6.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { Findings } from "./plan.tsx";
 
@@ -105,7 +106,7 @@ export function SizeFields(p: Props & { size: Size | null }): VNode {
 
 export function NetworkFields(p: Props & { children?: ComponentChildren }): VNode {
   const { draft, offer, set } = p;
-  const vpc = subnetOf(draft, offer)?.vpc;
+  const subnet = subnetOf(draft, offer), vpc = subnet?.vpc, ipv6 = draft.ipv6 ?? subnet?.assignsIPv6 ?? false;
   return (
     <Part title={w.network}>
       <div class="pair">
@@ -126,6 +127,10 @@ export function NetworkFields(p: Props & { children?: ComponentChildren }): VNod
         <Field label={w.ports}>{(id) => <input {...bind(p, "ports", id)} placeholder={w.portsExample} autocomplete="off" spellcheck={false} />}</Field>
       </>}
       <p class="why">{draft.ownGroup ? w.ownGroupHelp : w.defaultGroupHelp}</p>
+      {subnet?.dualStack === true && draft.lan === "" && <>
+        <Tick label={ipv6Words.launch.assign} on={ipv6} set={(on) => set({ ipv6: on })} />
+        {ipv6 && draft.ownGroup && <p class="why">{ipv6Words.launch.help}</p>}
+      </>}
       {p.children}
     </Part>
   );

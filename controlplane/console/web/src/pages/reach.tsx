@@ -12,6 +12,7 @@ import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 import { Packet } from "./packet.tsx";
@@ -28,16 +29,18 @@ async function rulesOf(i: Instance): Promise<readonly Rule[]> {
   ]);
   const names = new Map(groups.list("securityGroupInfo").map((g) => [g.text("groupId"), g.text("groupName")]));
   const called = (id: string): string => names.get(id) ?? id;
-  const admits = (r: Node): boolean => r.text("isEgress") !== "true" && !ipv6Only({ peer: r.text("cidrIpv6"), protocol: r.text("ipProtocol") });
+  const admits = (r: Node): boolean => r.text("isEgress") !== "true" && (i.ipv6 !== "" || !ipv6Only({ peer: r.text("cidrIpv6"), protocol: r.text("ipProtocol") }));
   return rules.list("securityGroupRuleSet").filter(admits).map((r) => {
     const from = r.text("fromPort"), to = r.text("toPort"), protocol = r.text("ipProtocol");
-    const cidr = r.text("cidrIpv4");
+    const cidr = r.text("cidrIpv4") || r.text("cidrIpv6");
     return {
       id: r.text("securityGroupRuleId"), group: r.text("groupId"),
       // A rule for the members of a group does not admit the user's own machine.
-      ssh: r.text("referencedGroupInfo", "groupId") === "" && (protocol === "-1" || protocol === "tcp" && Number(from) <= 22 && Number(to) >= 22),
-      who: cidr === "0.0.0.0/0" ? w.anyone : cidr || r.text("prefixListId") || w.members(called(r.text("referencedGroupInfo", "groupId"))),
-      what: `${protocol === "-1" ? w.anyPort : protocol === "icmp" ? w.ping : w.port(protocol, from, to)}, ${w.by(called(r.text("groupId")))}`,
+      ssh: r.text("referencedGroupInfo", "groupId") === "" && !cidr.includes(":") &&
+        (protocol === "-1" || protocol === "tcp" && Number(from) <= 22 && Number(to) >= 22),
+      who: cidr === "0.0.0.0/0" ? w.anyone : cidr === "::/0" ? ipv6Words.anyone
+        : cidr || r.text("prefixListId") || w.members(called(r.text("referencedGroupInfo", "groupId"))),
+      what: `${protocol === "-1" ? w.anyPort : protocol.startsWith("icmp") ? w.ping : w.port(protocol, from, to)}, ${w.by(called(r.text("groupId")))}`,
     };
   });
 }
@@ -70,11 +73,13 @@ function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
   const [ports, setPorts] = useState("");
   const [source, setSource] = useState("");
   const open = async (): Promise<void> => {
-    const group = groupToOpen(i), warning = sharedWarning(group, i), [from, to] = parsePorts(ports), cidr = toCIDR(source.trim() || "0.0.0.0/0");
+    const group = groupToOpen(i), warning = sharedWarning(group, i), [from, to] = parsePorts(ports), typed = source.trim();
+    const range = typed.includes(":") ? { "IpPermissions.1.Ipv6Ranges.1.CidrIpv6": typed.includes("/") ? typed : `${typed}/128` }
+      : { "IpPermissions.1.IpRanges.1.CidrIp": toCIDR(typed || "0.0.0.0/0") };
     const authorize = async (): Promise<void> => {
       await ec2(i.region, "AuthorizeSecurityGroupIngress", {
         GroupId: group, "IpPermissions.1.IpProtocol": protocol, "IpPermissions.1.FromPort": from, "IpPermissions.1.ToPort": to,
-        "IpPermissions.1.IpRanges.1.CidrIp": cidr,
+        ...range,
       });
       setPorts("");
       opened();
@@ -112,7 +117,7 @@ export function Reach({ i }: { i: Instance }): VNode {
       setRules(got);
       setUnread(null);
     }, setUnread);
-  }, [i.region, groups, c.rest, changes]);
+  }, [i.region, groups, i.ipv6, c.rest, changes]);
   const close = (r: Rule): void => confirm({
     action: words.rules.removeRule, text: `${words.rules.goes(`${r.who} ${r.what}`)} ${sharedWarning(r.group, i)}`,
     run: () => ec2(i.region, "RevokeSecurityGroupIngress", { GroupId: r.group, SecurityGroupRuleId: [r.id] }).then(() => count((k) => k + 1)),

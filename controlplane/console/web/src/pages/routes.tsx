@@ -32,7 +32,7 @@ export const RouteTables = (): VNode => (
 );
 
 async function routeRows({ region, id }: Resource): Promise<Thing[]> {
-  const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "nat", "peering")]);
+  const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering")]);
   return tables.flatMap((table) => table.node.list("routeSet").map((route) => {
     const to = targetOf(route), fixed = to === "local" || to.startsWith("vpce-");
     const lost = route.text("state") === "blackhole" && <p class="poor">{net.route.blackhole}</p>;

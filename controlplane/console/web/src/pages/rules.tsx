@@ -4,10 +4,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ec2, type Node, type Params } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { membersOf, sharedWarning } from "../data/groups.ts";
+import { isDualStack } from "../data/ipv6.ts";
 import { covers, ipv6Only, overlap, type Rule } from "../data/rules.ts";
 import { confirm } from "../parts/form.ts";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { ipv6Words } from "../words/ipv6.ts";
 import { plural, words } from "../words.ts";
 
 const w = words.rules;
@@ -17,6 +19,11 @@ interface Line extends Rule { readonly title: string; readonly what: string; rea
 
 const number = (text: string): number => (text === "" ? -1 : Number(text));
 const names: Record<string, string> = { "6": "tcp", "17": "udp", "1": "icmp", "58": "icmpv6" };
+
+const rangeText = (peer: string): string => (peer === "0.0.0.0/0" ? w.anyone : peer === "::/0" ? ipv6Words.anyone : peer);
+
+/** The protocol that the form's choice means: ICMP with an IPv6 range is ICMPv6. */
+const protocolOf = (g: Given): string => (g.protocol === "icmp" && g.peer.includes(":") ? "icmpv6" : g.protocol);
 
 function portsOf(r: Rule): string {
   if (r.protocol === "-1") return w.any;
@@ -90,10 +97,11 @@ export function Group({ id }: { id: string }): VNode {
       id: r.text("securityGroupRuleId"), egress: r.text("isEgress") === "true", protocol: r.text("ipProtocol"), from: number(r.text("fromPort")), to: number(r.text("toPort")), note: r.text("description"),
       peer: r.text("cidrIpv4") || r.text("cidrIpv6") || r.text("prefixListId") || r.text("referencedGroupInfo", "groupId"),
     }));
-    const who = (peer: string): string => (peer === "0.0.0.0/0" ? w.anyone : called.has(peer) ? words.reach.members(called.get(peer) ?? peer) : peer);
+    const dualStack = await isDualStack(g.region, g.node.text("vpcId"));
+    const who = (peer: string): string => (called.has(peer) ? words.reach.members(called.get(peer) ?? peer) : rangeText(peer));
     setGroup({ region: g.region, name: g.node.text("groupName"), what: g.node.text("groupDescription"), lines: rules.map((r): Line => {
-      const by = rules.find((o) => o !== r && covers(o, r) && (!covers(r, o) || o.id < r.id)); // of two that are the same, one stays
-      return { ...r, title: who(r.peer), what: portsOf(r), allows: true, idle: true, mark: ipv6Only(r) ? w.ipv6 : by === undefined ? "" : w.covered(`${who(by.peer)} ${portsOf(by)}`), remove: () => ec2(g.region, r.egress ? "RevokeSecurityGroupEgress" : "RevokeSecurityGroupIngress", { GroupId: id, SecurityGroupRuleId: [r.id] }) };
+      const by = rules.find((o) => o !== r && covers(o, r, dualStack) && (!covers(r, o, dualStack) || o.id < r.id)); // of two that are the same, one stays
+      return { ...r, title: who(r.peer), what: portsOf(r), allows: true, idle: true, mark: !dualStack && ipv6Only(r) ? w.ipv6 : by === undefined ? "" : w.covered(`${who(by.peer)} ${portsOf(by)}`), remove: () => ec2(g.region, r.egress ? "RevokeSecurityGroupEgress" : "RevokeSecurityGroupIngress", { GroupId: id, SecurityGroupRuleId: [r.id] }) };
     }) });
   });
   if (group === null) return <p>{w.missing(id)}</p>;
@@ -105,7 +113,7 @@ export function Group({ id }: { id: string }): VNode {
       : g.peer.startsWith("pl-") ? { [`${p}PrefixListIds.1.PrefixListId`]: g.peer, [`${p}PrefixListIds.1.Description`]: g.note || undefined }
       : g.peer.includes(":") ? { [`${p}Ipv6Ranges.1.CidrIpv6`]: g.peer, [`${p}Ipv6Ranges.1.Description`]: g.note || undefined } : { [`${p}IpRanges.1.CidrIp`]: g.peer, [`${p}IpRanges.1.Description`]: g.note || undefined };
     await ec2(group.region, egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress", {
-      GroupId: id, [`${p}IpProtocol`]: g.protocol, ...(g.protocol === "-1" ? {} : { [`${p}FromPort`]: none ? (g.protocol === "icmp" ? -1 : 0) : g.from, [`${p}ToPort`]: none ? (g.protocol === "icmp" ? -1 : 65535) : g.to }), ...peer,
+      GroupId: id, [`${p}IpProtocol`]: protocolOf(g), ...(g.protocol === "-1" ? {} : { [`${p}FromPort`]: none ? (g.protocol === "icmp" ? -1 : 0) : g.from, [`${p}ToPort`]: none ? (g.protocol === "icmp" ? -1 : 65535) : g.to }), ...peer,
     });
   }, warning);
   const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl={false} lines={group.lines.filter((l) => l.egress === egress)} busy={busy} remove={(l) => remove(l, warning)} add={add(egress)} />;
@@ -127,17 +135,18 @@ export function Acl({ id }: { id: string }): VNode {
     const entries = a.node.list("entrySet").map((e) => ({
       id: e.text("ruleNumber"), egress: e.text("egress") === "true", protocol: names[e.text("protocol")] ?? e.text("protocol"), peer: e.text("cidrBlock") || e.text("ipv6CidrBlock"), allows: e.text("ruleAction") === "allow",
       from: number(e.text("portRange", "from") || e.text("icmpTypeCode", "type")), to: number(e.text("portRange", "to") || e.text("icmpTypeCode", "code")), note: "",
-    })).filter((e) => e.id !== "32767").sort((x, y) => Number(x.id) - Number(y.id));
+    })).filter((e) => Number(e.id) < 32767).sort((x, y) => Number(x.id) - Number(y.id));
+    const dualStack = await isDualStack(a.region, a.node.text("vpcId")), unused = (e: Rule): boolean => !dualStack && ipv6Only(e);
     setAcl({ region: a.region, name: a.node.tags()["Name"] ?? (a.node.text("default") === "true" ? words.network.usual : id), lines: entries.map((e, n): Line => {
-      const before = entries.slice(0, n).filter((o) => !ipv6Only(o));
+      const before = entries.slice(0, n).filter((o) => !unused(o));
       const whole = before.find((o) => covers(o, e)), part = before.find((o) => o.allows !== e.allows && overlap(o, e));
-      return { ...e, title: e.peer === "0.0.0.0/0" ? w.anyone : e.peer, what: portsOf(e), idle: ipv6Only(e) || whole !== undefined, mark: ipv6Only(e) ? w.ipv6 : whole !== undefined ? w.shadowed(whole.id) : part !== undefined ? w.partly(part.id) : "", remove: () => ec2(a.region, "DeleteNetworkAclEntry", { NetworkAclId: id, RuleNumber: e.id, Egress: e.egress }) };
+      return { ...e, title: rangeText(e.peer), what: portsOf(e), idle: unused(e) || whole !== undefined, mark: unused(e) ? w.ipv6 : whole !== undefined ? w.shadowed(whole.id) : part !== undefined ? w.partly(part.id) : "", remove: () => ec2(a.region, "DeleteNetworkAclEntry", { NetworkAclId: id, RuleNumber: e.id, Egress: e.egress }) };
     }) });
   });
   if (acl === null) return <p>{w.missing(id)}</p>;
   if (acl === undefined) return <Wrong of={wrong} />;
   const add = (egress: boolean) => (g: Given): void => act(() => ec2(acl.region, "CreateNetworkAclEntry", {
-    NetworkAclId: id, RuleNumber: g.number, Egress: egress, RuleAction: g.allow ? "allow" : "deny", Protocol: { tcp: "6", udp: "17", icmp: "1" }[g.protocol] ?? g.protocol,
+    NetworkAclId: id, RuleNumber: g.number, Egress: egress, RuleAction: g.allow ? "allow" : "deny", Protocol: { tcp: "6", udp: "17", icmp: "1", icmpv6: "58" }[protocolOf(g)] ?? g.protocol,
     ...(g.peer.includes(":") ? { Ipv6CidrBlock: g.peer } : { CidrBlock: g.peer }),
     ...(g.protocol === "icmp" ? { "Icmp.Type": -1, "Icmp.Code": -1 } : g.protocol === "-1" ? {} : { "PortRange.From": g.from || 0, "PortRange.To": g.to || 65535 }),
   }));

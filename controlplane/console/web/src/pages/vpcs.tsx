@@ -1,6 +1,7 @@
 /** The VPCs of all regions. */
 import type { VNode } from "preact";
 import { formatBlock } from "../data/cidr.ts";
+import { ipv6BlocksOf } from "../data/ipv6.ts";
 import { describe, type Resource } from "../data/resources.ts";
 import { blocksOf } from "../data/vpc-create.ts";
 import { deleteVpcForm, editVpcForm, vpcWizard } from "../forms/vpcs.tsx";
@@ -12,7 +13,7 @@ import { words } from "../words.ts";
 
 const row = (vpc: Resource): Thing => ({
   id: vpc.id,
-  cells: [<Called name={vpc.label} id={vpc.id} />, <Id of={vpc.id} />, blocksOf(vpc).map(formatBlock).join(", "), vpc.region],
+  cells: [<Called name={vpc.label} id={vpc.id} />, <Id of={vpc.id} />, blocksOf(vpc).map(formatBlock).concat(ipv6BlocksOf(vpc.node)).join(", "), vpc.region],
   deeds: [formDeed(net.edit, () => editVpcForm(vpc)), formDeed(net.delete, () => deleteVpcForm(vpc))],
 });
 

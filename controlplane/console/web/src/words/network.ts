@@ -84,7 +84,7 @@ export const net = {
     title: "Routes",
     add: "Add route",
     destination: "Destination",
-    destinationHelp: "A CIDR block or a prefix list ID. 0.0.0.0/0 matches every address that has no other route.",
+    destinationHelp: "A CIDR block or a prefix list ID. 0.0.0.0/0 (IPv4) and ::/0 (IPv6) match every address that has no other route.",
     target: "Target",
     targetHelp: "An instance forwards traffic only if its source/destination check is off.",
     noTargets: "This VPC has no gateway, peering connection or instance. Create a gateway under Network, Gateways.",
