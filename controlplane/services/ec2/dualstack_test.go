@@ -291,11 +291,11 @@ func TestIPv6PathAnalysis(t *testing.T) {
 	c, vpc, subnet := dualStackNetwork(t)
 	id := c.running("SubnetId", subnet, "Ipv6AddressCount", "1")
 	path := []string{"Source", id, "Protocol", "tcp", "DestinationIp", "2001:db8:9:9:9:9:9:1"}
-	c.wantCodes("no route", "NO_ROUTE_TO_DESTINATION", path...)
+	c.wantCodes("no route", "false NO_ROUTE_TO_DESTINATION", path...)
 	gateway := ok[gen.CreateEgressOnlyInternetGatewayResult](c, "CreateEgressOnlyInternetGateway", "VpcId", vpc).EgressOnlyInternetGateway
 	ok[gen.CreateRouteResult](c, "CreateRoute", "RouteTableId", *c.mainTable(vpc).RouteTableId, "DestinationIpv6CidrBlock", "::/0",
 		"EgressOnlyInternetGatewayId", *gateway.EgressOnlyInternetGatewayId)
-	hops := c.wantCodes("through the gateway", "", path...).ForwardPathComponents
+	hops := c.wantCodes("through the gateway", "true", path...).ForwardPathComponents
 	if last := hops[len(hops)-1]; *last.Component.Id != *gateway.EgressOnlyInternetGatewayId || !strings.HasSuffix(last.OutboundHeader.SourceAddresses[0], "/128") {
 		t.Errorf("the last hop is %s", last.AppendXML(nil))
 	}

@@ -181,7 +181,6 @@ func TestRunInstancesErrors(t *testing.T) {
 		{"InvalidParameterValue", "InstanceInitiatedShutdownBehavior", []string{"InstanceInitiatedShutdownBehavior", "explode"}},
 		{"InvalidParameterValue", "HttpTokens", []string{"MetadataOptions.HttpTokens", "maybe"}},
 		{"InvalidParameterValue", "1 to 64", []string{"MetadataOptions.HttpPutResponseHopLimit", "65"}},
-		{"UnsupportedOperation", "IPv6", []string{"MetadataOptions.HttpProtocolIpv6", "enabled"}},
 		{"InvalidParameterValue", "cpuCredits", []string{"CreditSpecification.CpuCredits", "lots"}},
 		{"InvalidParameterCombination", "m5.large", []string{"InstanceType", "m5.large", "CreditSpecification.CpuCredits", "standard"}},
 
@@ -212,10 +211,10 @@ func TestRunInstancesErrors(t *testing.T) {
 		{"InvalidNetworkInterfaceID.NotFound", "", []string{"NetworkInterface.1.DeviceIndex", "0", "NetworkInterface.1.NetworkInterfaceId", "eni-00000000000000000"}},
 		{"InvalidNetworkInterface.InUse", "", []string{"NetworkInterface.1.DeviceIndex", "0", "NetworkInterface.1.NetworkInterfaceId", *used.NetworkInterfaces[0].NetworkInterfaceId}},
 		{"PrivateIpAddressLimitExceeded", "exceed limit", nic("NetworkInterface.1.SecondaryPrivateIpAddressCount", "2")},
-		{"InvalidParameterCombination", "IPv6", nic("NetworkInterface.1.Ipv6AddressCount", "1")},
+		{"InvalidParameterValue", "IPv6", nic("NetworkInterface.1.Ipv6AddressCount", "1")},
 		{"Unsupported", "efa", nic("NetworkInterface.1.InterfaceType", "efa")},
 
-		{"InvalidParameterCombination", "IPv6", []string{"Ipv6AddressCount", "1"}},
+		{"InvalidParameterValue", "IPv6", []string{"Ipv6AddressCount", "1"}},
 		{"InvalidPlacementGroup.Unknown", "g", []string{"Placement.GroupName", "g"}},
 		{"InvalidPlacementGroupId.Malformed", "g", []string{"Placement.GroupId", "g"}},
 		{"InvalidPlacementGroup.Unknown", "pg-", []string{"Placement.GroupId", "pg-0123456789abcdef0"}},

@@ -107,7 +107,7 @@ func TestCreateVpc(t *testing.T) {
 		c.fails(tt.code, tt.says, "CreateVpc", "CidrBlock", tt.block)
 	}
 	c.fails("MissingParameter", "cidrBlock", "CreateVpc")
-	c.fails("InvalidParameterValue", "IPv6", "CreateVpc", "CidrBlock", "10.0.0.0/16", "AmazonProvidedIpv6CidrBlock", "true")
+	c.fails("MissingParameter", "ipv6Pool", "CreateVpc", "CidrBlock", "10.0.0.0/16", "Ipv6CidrBlock", "2001:db8::/56")
 	c.fails("Unsupported", "IPAM", "CreateVpc", "CidrBlock", "10.0.0.0/16", "Ipv4IpamPoolId", "ipam-pool-1")
 	c.fails("InvalidParameterValue", "", "CreateVpc", "CidrBlock", "10.0.0.0/16", "InstanceTenancy", "host")
 	c.fails("InvalidParameterValue", "", "CreateVpc", "CidrBlock", "10.0.0.0/16", "TagSpecification.1.ResourceType", "subnet", "TagSpecification.1.Tag.1.Key", "x")
@@ -337,7 +337,7 @@ func TestSubnets(t *testing.T) {
 		c.fails(tt.code, "", "CreateSubnet", "VpcId", v, "CidrBlock", tt.block)
 	}
 	c.fails("InvalidParameterValue", "Subnets can currently only be created in the following availability zones: "+zoneA+", "+zoneB, "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "AvailabilityZone", "us-east-1a")
-	c.fails("InvalidParameterValue", "IPv6", "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "Ipv6CidrBlock", "fd00::/64")
+	c.fails("InvalidSubnet.Range", "IPv6", "CreateSubnet", "VpcId", v, "CidrBlock", "10.0.4.0/24", "Ipv6CidrBlock", "fd00::/64")
 	acl := ok[gen.DescribeNetworkAclsResult](c, "DescribeNetworkAcls", "Filter.1.Name", "association.subnet-id", "Filter.1.Value.1", *first.SubnetId).NetworkAcls
 	if len(acl) != 1 || !*acl[0].IsDefault || *acl[0].VpcId != v {
 		t.Errorf("network ACLs %+v", acl)

@@ -107,7 +107,7 @@ func parseDHCPOptions(all []*gen.NewDhcpConfiguration) (map[string][]string, err
 		values := option.values(o.Values)
 		switch {
 		case *o.Key == "ipv6-address-preferred-lease-time":
-			return nil, apierr.New("InvalidParameterValue", "The option %s is not supported. DHCPv6 leases have a fixed length.", *o.Key)
+			return nil, apierr.New("InvalidParameterValue", "The option %s is not supported. Leases of IPv6 addresses have a fixed length.", *o.Key)
 		case !known:
 			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter name is invalid. Unknown DHCP option", apierr.Clip(*o.Key))
 		case out[*o.Key] != nil:
