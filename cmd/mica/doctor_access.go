@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -38,7 +39,7 @@ func permissionChecks(cmd *cobra.Command) []doctor.Check {
 			}
 			return r
 		}, f.Resource+": "+f.Problem)
-		checks = append(checks, doctor.Check{Name: "permissions", Status: doctor.Warn, Detail: detail})
+		checks = append(checks, doctor.Check{Name: cmp.Or(f.Topic, "permissions"), Status: doctor.Warn, Detail: detail})
 	}
 	return checks
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kms"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/rbin"
+	"github.com/micacloud/mica/controlplane/services/route53"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
 	"github.com/micacloud/mica/controlplane/services/ssm"
@@ -27,7 +28,8 @@ import (
 // Config is the services' environment, and the parts of it whose types belong to one service.
 type Config struct {
 	kit.Env
-	EC2 ec2.Deps
+	EC2     ec2.Deps
+	Route53 route53.Config
 	// Logs stores log events. Hosts write to it too. If it is nil, no events are accepted.
 	Logs *logs.Writer
 }
@@ -49,6 +51,7 @@ func New(c Config) *kit.Env {
 		kms.New,
 		logs.With(c.Logs),
 		rbin.New,
+		route53.With(c.Route53, kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name }), c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
 		ssm.New,

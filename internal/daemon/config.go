@@ -29,10 +29,11 @@ type Config struct {
 	RootKey   string   `flag:"root-access-key"`
 	RootPass  string   `flag:"root-secret-key"`
 
-	Listen     string `flag:"listen"`
-	ListenHTTP string `flag:"listen-http"`
-	ListenDNS  string `flag:"listen-dns"`
-	DNSDomain  string `flag:"dns-domain"`
+	Listen      string   `flag:"listen"`
+	ListenHTTP  string   `flag:"listen-http"`
+	ListenDNS   string   `flag:"listen-dns"`
+	DNSDomain   string   `flag:"dns-domain"`
+	NameServers []string `flag:"dns-name-servers"`
 	// ListenMetrics is for an agent by itself, which has no API.
 	ListenMetrics string `flag:"listen-metrics"`
 	// SerialListen is where SSH reaches serial consoles.

@@ -105,6 +105,7 @@ func (c *Config) checkProcess() (err error) {
 		c.checkAddress("listen", c.Listen),
 		c.checkAddress("listen-http", c.ListenHTTP),
 		c.checkAddress("listen-dns", c.ListenDNS),
+		c.checkNameServers(),
 		c.checkAddress("listen-metrics", c.ListenMetrics),
 		c.checkAddress("serial-console-listen", c.SerialListen),
 		c.checkAddress("cluster-listen", c.ClusterListen),

@@ -65,6 +65,8 @@ func apiFlags(f *pflag.FlagSet) {
 	f.String("listen", "127.0.0.1:8443", "`HOST:PORT` on which to serve the API and the web console over HTTPS; empty disables HTTPS")
 	f.String("listen-dns", "", "`HOST:PORT` on which to answer DNS queries, over UDP and TCP, for public hosted zones and the names of "+
 		"instances and load balancers, such as :5353; empty disables it")
+	f.StringSlice("dns-name-servers", nil, "host `names` at which resolvers reach --listen-dns, for the NS and SOA records of new hosted zones "+
+		"(default: ns. followed by --dns-domain, or else ns.mica.invalid)")
 	f.String("dns-domain", "", "`domain` that replaces amazonaws.com in the public names of instances and load balancers, such as "+
 		"cloud.home.arpa; set it on every server; earlier names keep resolving")
 	f.String("listen-http", "127.0.0.1:8080", "`HOST:PORT` on which to serve the API over unencrypted HTTP; "+

@@ -34,7 +34,8 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		}
 		for name, all := range map[string][]string{
 			"audit": c.Audit, "image-bucket": c.ImageBucket,
-			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach, "health-check-reach": c.HealthCheckReach,
+			"event-reach": c.EventReach, "image-reach": c.ImageReach, "issuer-reach": c.IssuerReach,
+			"dns-name-servers": c.NameServers, "health-check-reach": c.HealthCheckReach,
 		} {
 			if len(all) > 0 && !slices.Equal(all, usualAudit) {
 				out[name] = all

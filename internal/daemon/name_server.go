@@ -21,7 +21,7 @@ func (s *serverProcess) serveNames(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("listen-dns: %w", err)
 	}
-	server := &nameserver.Server{DB: s.bus, Regions: s.cfg.regionNames()}
+	server := &nameserver.Server{DB: s.bus, Regions: s.cfg.regionNames(), NameServers: s.cfg.NameServers}
 	go func() { s.end(server.Serve(ctx, udp, tcp)) }()
 	return nil
 }

@@ -157,7 +157,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
 				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach, Catalog: s.catalog,
 			},
-			Logs: stores.lines,
+			Logs: stores.lines, Route53: cfg.route53(),
 		},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})

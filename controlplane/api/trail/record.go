@@ -118,6 +118,9 @@ func record(c *Call, at time.Time) *Record {
 	for made := range idsIn(c.Answer) {
 		found.add("", string(made))
 	}
+	if c.Signs == "route53" {
+		found.addRoute53(c)
+	}
 	out.Resources = found.all
 	return out
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/wiretest"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -180,7 +179,7 @@ func (s Subject) missingParameter(t *testing.T) {
 	b := s.bench(t)
 	for a := range s.Registry.Actions() {
 		for _, top := range smallest(a).tops() {
-			if a.Of.Protocols[0] == protocol.RESTJSON && strings.Contains(route(a).Path, "{"+top+"}") {
+			if a.Of.Protocols[0].IsREST() && strings.Contains(route(a).Path, "{"+top+"}") {
 				continue // without it the request is another
 			}
 			q, want := smallest(a).without(top), says(a, "MissingParameter")

@@ -122,7 +122,7 @@ func TestLaws(t *testing.T) {
 		},
 		Plausible: plausible,
 		Things: map[string][]Request{
-			"iam": accessThings, "sts": {{"GetSessionToken", ""}},
+			"route53": zoneThings, "iam": accessThings, "sts": {{"GetSessionToken", ""}},
 			"cloudtrail": {
 				{"CreateTrail", `{"Name": "all", "S3BucketName": "calls", "TagsList": [{"Key": "team", "Value": "a"}]}`},
 				{"StartLogging", `{"Name": "all"}`},
@@ -306,6 +306,7 @@ func plausible(v store.View) map[string]string {
 	for x := range store.Volumes.List(v) {
 		out["VolumeId"] = x.ID
 	}
+	addZoneNames(v, out)
 	return out
 }
 

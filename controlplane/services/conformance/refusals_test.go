@@ -34,6 +34,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},
 		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
+		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
 		"servicequotas":        {"ListServices", `{"MaxResults": 101}`, "IllegalArgumentException"},
 		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
 		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
@@ -115,7 +116,7 @@ func TestAbsentServices(t *testing.T) {
 		kind, says                  string
 	}{
 		{"s3", "PUT", "/bucket/key", "x", form, "text/xml", "?>\n<Error><Code>UnsupportedOperation</Code>"},
-		{"route53", "DELETE", "/2013-04-01/hostedzone/Z", "", nil, "text/xml", wrapped},
+		{"cloudfront", "DELETE", "/2020-05-31/distribution/E", "", nil, "text/xml", wrapped},
 		{"rds", "POST", "/", "Action=DescribeDBInstances", form, "text/xml", wrapped},
 		{"elasticloadbalancing", "POST", "/", "Action=DescribeLoadBalancers&Version=2012-06-01", form, "text/xml", "Classic"},
 		{"sqs", "POST", "/", "{}", []string{"X-Amz-Target", "AmazonSQS.ListQueues", "Content-Type", "application/x-amz-json-1.0"},

@@ -137,7 +137,9 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 	}
 	target := strings.Join(path, "/")
 	if way.Payload == "" && way.Method != http.MethodGet && way.Method != http.MethodDelete {
-		body = request{doc: rest}.String()
+		if body = (request{doc: rest}).String(); way.Root != "" {
+			body = string(appendElement(nil, way.Root, rest))
+		}
 	} else if len(rest) > 0 {
 		for name, value := range maps.Clone(rest) {
 			if list, ok := value.([]any); ok {
@@ -157,20 +159,22 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 
 // sampled reads what a client sends to a service of documents.
 func sampled(of *wire.Service, sent wiretest.Sample) request {
-	if of.Protocols[0] != protocol.RESTJSON {
+	if !of.Protocols[0].IsREST() {
 		return document(string(sent.Body))
 	}
 	r := httptest.NewRequest(sent.Method, sent.URL, nil)
 	for name, value := range sent.Headers {
 		r.Header.Set(name, value)
 	}
-	in, err := of.Read(protocol.RESTJSON, r, sent.Body)
+	in, err := of.Read(of.Protocols[0], r, sent.Body)
 	if err != nil {
 		panic(err) // it came from the client's own library
 	}
 	q := request{doc: map[string]any{}}
 	if in.Payload != "" {
 		q.doc[in.Payload] = base64.StdEncoding.EncodeToString(sent.Body)
+	} else if len(sent.Body) > 0 && in.Root != "" {
+		q.doc = readElements(sent.Body, in.Root)
 	} else if len(sent.Body) > 0 {
 		q = document(string(sent.Body))
 	}
@@ -190,7 +194,7 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	b.t.Helper()
 	body := q.String()
 	r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader(body))
-	if a.Of.Protocols[0] == protocol.RESTJSON {
+	if a.Of.Protocols[0].IsREST() {
 		r, body = q.rest(a)
 	} else if q.form != nil {
 		r.URL.RawQuery = "Action=" + a.Name + "&Version=" + a.Of.Version
@@ -227,7 +231,8 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	if err := xml.Unmarshal(w.Body.Bytes(), &doc); err != nil {
 		b.t.Errorf("%s: not XML: %v\n%s", a.Name, err, got.text)
 	}
-	if got.id == "" || !strings.Contains(got.text, got.id) {
+	onlyInHeader := a.Of.Protocols[0] == protocol.RESTXML && got.status/100 == 2
+	if got.id == "" || !onlyInHeader && !strings.Contains(got.text, got.id) {
 		b.t.Errorf("%s: the answer lacks the request id %q", a.Name, got.id)
 	}
 	got.code = doc.EC2 + doc.Query

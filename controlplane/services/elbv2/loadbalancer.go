@@ -219,14 +219,11 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 func toBalancer(r store.Reader, b *model.LoadBalancer) *elb.LoadBalancer {
 	state, reason := balancing.StateOf(r, b)
 	return &elb.LoadBalancer{
-		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(store.CloudDomain(r).Shown(b.DNSName())), CanonicalHostedZoneId: new(hostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: addressType(b),
+		LoadBalancerArn: &b.ID, LoadBalancerName: &b.Name, DNSName: new(store.CloudDomain(r).Shown(b.DNSName())), CanonicalHostedZoneId: new(model.BalancerHostedZone), CreatedTime: &b.Created, Scheme: new(scheme(b)), VpcId: &b.VPC, Type: &b.Type, IpAddressType: addressType(b),
 		State: &elb.LoadBalancerState{Code: &state, Reason: ptr.NonZero(reason)}, SecurityGroups: b.Groups, AvailabilityZones: zones(b),
 		EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic: ptr.NonZero(b.Attributes[attrPrivateLink]),
 	}
 }
-
-// hostedZone is the id of the DNS zone that the names of load balancers are in, for who makes aliases.
-const hostedZone = "Z0MICALOADBALANCER"
 
 func scheme(b *model.LoadBalancer) string {
 	if b.Internal {

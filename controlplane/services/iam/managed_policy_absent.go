@@ -73,8 +73,6 @@ var absentServicePolicies = []kit.Policy{
 		"dynamodb:BatchGetItem", "dynamodb:Describe*", "dynamodb:Get*", "dynamodb:List*", "dynamodb:Query", "dynamodb:Scan"),
 	simplePolicy("/", "AmazonRDSFullAccess", "Provides full access to RDS.", "rds:*"),
 	simplePolicy("/", "AmazonRDSReadOnlyAccess", "Provides read-only access to RDS.", "rds:Describe*", "rds:List*"),
-	simplePolicy("/", "AmazonRoute53FullAccess", "Provides full access to Route 53.", "route53:*"),
-	simplePolicy("/", "AmazonRoute53ReadOnlyAccess", "Provides read-only access to Route 53.", "route53:Get*", "route53:List*"),
 	simplePolicy("/", "AmazonSQSFullAccess", "Provides full access to SQS.", "sqs:*"),
 	simplePolicy("/", "AmazonSQSReadOnlyAccess", "Provides read-only access to SQS.", "sqs:Get*", "sqs:List*"),
 	simplePolicy("/", "SecretsManagerReadWrite", "Allows reading and writing secrets in Secrets Manager.", "secretsmanager:*"),

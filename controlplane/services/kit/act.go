@@ -172,6 +172,8 @@ func Do[Out any](e *Env, c *action.Call, name string, in wire.Input) (*Out, erro
 type Finding struct {
 	Resource string `json:"resource"` // an ARN
 	Problem  string `json:"problem"`  // a sentence that says what to do
+	// Topic is the name of doctor's check, if the problem is not about permissions.
+	Topic string `json:"topic,omitempty"`
 }
 
 // Findings returns the findings of all services.

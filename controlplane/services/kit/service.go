@@ -38,7 +38,7 @@ type Service struct {
 	Loops []reconcile.Loop
 	// Gauges reports the metrics that follow from the state. It is called once a minute, and may be nil.
 	Gauges func(store.Reader, metric.Gauge)
-	// Findings checks the delegations that the service has stored. It may be nil.
+	// Findings checks the delegations and references that the service has stored. It may be nil.
 	Findings func(ctx context.Context, tx *store.Tx) []Finding
 	// Quotas are shown and raised by Service Quotas and by `mica quota`.
 	Quotas []quota.Quota

@@ -66,9 +66,10 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 
 // serviceNames are the services that have quotas, as Service Quotas names them.
 var serviceNames = map[string]string{
-	"ebs": "Amazon Elastic Block Store (Amazon EBS)",
-	"ec2": "Amazon Elastic Compute Cloud (Amazon EC2)",
-	"vpc": "Amazon Virtual Private Cloud (Amazon VPC)",
+	"ebs":     "Amazon Elastic Block Store (Amazon EBS)",
+	"ec2":     "Amazon Elastic Compute Cloud (Amazon EC2)",
+	"route53": "Amazon Route 53",
+	"vpc":     "Amazon Virtual Private Cloud (Amazon VPC)",
 }
 
 func noSuch(format string, args ...any) error {

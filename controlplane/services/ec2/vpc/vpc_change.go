@@ -116,6 +116,9 @@ func (a *API) deleteVpc(c *action.Call, in *gen.DeleteVpcRequest) (*gen.DeleteVp
 	if vpcInUse(c, v) {
 		return nil, dependency("vpc", v.ID)
 	}
+	if err := leaveHostedZones(c.Tx, v.ID); err != nil {
+		return nil, err
+	}
 	if err := deleteExclusionOf(c, v.ID); err != nil {
 		return nil, err
 	}

@@ -344,7 +344,7 @@ func (v *GetAccountLimitRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	for _, k := range n.Kids() {
 		switch k.Name {
 		case "Type":
-			v.Type = d.Enum(k, valuesAccountLimitType)
+			v.Type = d.Enum(k, valuesAccountLimitType, "MAX_TRAFFIC_POLICIES_BY_OWNER", "MAX_TRAFFIC_POLICY_INSTANCES_BY_OWNER")
 		default:
 			d.Unknown(k)
 		}
@@ -1048,7 +1048,7 @@ func (v *VPC) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 }
 
-var valuesAccountLimitType = []string{"MAX_HEALTH_CHECKS_BY_OWNER", "MAX_HOSTED_ZONES_BY_OWNER", "MAX_TRAFFIC_POLICY_INSTANCES_BY_OWNER", "MAX_REUSABLE_DELEGATION_SETS_BY_OWNER", "MAX_TRAFFIC_POLICIES_BY_OWNER"}
+var valuesAccountLimitType = []string{"MAX_HEALTH_CHECKS_BY_OWNER", "MAX_HOSTED_ZONES_BY_OWNER", "MAX_REUSABLE_DELEGATION_SETS_BY_OWNER"}
 
 var valuesChangeAction = []string{"CREATE", "DELETE", "UPSERT"}
 

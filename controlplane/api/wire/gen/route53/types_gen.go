@@ -754,3 +754,16 @@ type VPC struct {
 	VPCRegion *string
 	VPCId     *string
 }
+
+// Values of ChangeAction.
+const (
+	ChangeActionCREATE = "CREATE"
+	ChangeActionDELETE = "DELETE"
+	ChangeActionUPSERT = "UPSERT"
+)
+
+// Values of ChangeStatus.
+const (
+	ChangeStatusPENDING = "PENDING"
+	ChangeStatusINSYNC  = "INSYNC"
+)
