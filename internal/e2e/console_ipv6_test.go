@@ -14,6 +14,7 @@ import (
 func TestConsoleIPv6(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	o := newOwner(t, Start(t, Options{Sim: true}))
+	o.m.ImportTiny()
 	o.open("Network")
 	o.Click("VPCs")
 	o.Click("Create VPC…")

@@ -23,6 +23,8 @@ var foreignVPC = map[string][]string{
 	"DisassociateSubnetCidrBlock": {"InvalidSubnetCidrBlockAssociationID.NotFound AssociationId=subnet-cidr-{assoc}"},
 	"AssignIpv6Addresses":         {"InvalidNetworkInterfaceID.NotFound NetworkInterfaceId={eni}&Ipv6AddressCount=1"},
 	"UnassignIpv6Addresses":       {"InvalidNetworkInterfaceID.NotFound NetworkInterfaceId={eni}&Ipv6Addresses.1=2001:db8::5"},
+	"DescribeIpv6Pools":           {"InvalidIpv6PoolID.NotFound PoolId.1=ipv6pool-ec2-0123456789abcdef0"}, // the pool is no account's
+	"GetAssociatedIpv6PoolCidrs":  {"InvalidIpv6PoolID.NotFound PoolId=ipv6pool-ec2-0123456789abcdef0"},
 	"DeleteSubnet":                {"InvalidSubnetID.NotFound SubnetId={subnet}"},
 	"ModifySubnetAttribute":       {"InvalidSubnetID.NotFound SubnetId={subnet}&MapPublicIpOnLaunch.Value=false"},
 

@@ -97,6 +97,8 @@ func bulk(request reflect.Type) string {
 
 // few are actions whose lists can only be short, and why.
 var few = map[string]string{
+	"AssignIpv6Addresses":                         "an interface has at most 50 addresses and prefixes",
+	"UnassignIpv6Addresses":                       "an interface has at most 50 addresses and prefixes",
 	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",
 	"CreateNatGateway":                            "eight addresses",
 	"ReplaceImageCriteriaInAllowedImagesSettings": "ten criteria",

@@ -13,13 +13,16 @@ import { words } from "../words.ts";
 
 const row = (vpc: Resource): Thing => ({
   id: vpc.id,
-  cells: [<Called name={vpc.label} id={vpc.id} />, <Id of={vpc.id} />, blocksOf(vpc).map(formatBlock).concat(ipv6BlocksOf(vpc.node)).join(", "), vpc.region],
+  cells: [
+    <Called name={vpc.label} id={vpc.id} />, <Id of={vpc.id} />, blocksOf(vpc).map(formatBlock).join(", "), ipv6BlocksOf(vpc.node).join(", "), vpc.region,
+  ],
   deeds: [formDeed(net.edit, () => editVpcForm(vpc)), formDeed(net.delete, () => deleteVpcForm(vpc))],
 });
 
 export const Vpcs = (): VNode => (
   <List
-    title={net.vpc.title} none={words.network.none} columns={[["Name"], ["ID", "p2"], ["CIDR blocks", "long"], ["Region", "p2"]]}
+    title={net.vpc.title} none={words.network.none}
+    columns={[["Name"], ["ID", "p2"], ["CIDR blocks", "long"], ["IPv6 blocks", "p2"], ["Region", "p2"]]}
     more={<span class="push row"><FormButton label={net.vpc.create} form={vpcWizard} /></span>}
     load={async (region) => (await describe(region, "vpc")).map(row)}
   />
