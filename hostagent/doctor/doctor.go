@@ -11,6 +11,8 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // Status is the outcome of a check.
@@ -54,10 +56,13 @@ type Config struct {
 	// DedicatedCPUs is the setting dedicated-cpus; empty uses the setting that the agent last ran with.
 	DedicatedCPUs string
 
-	Listen     []string       // addresses that Mica will listen on; empty ones are left out
-	PublicPool netip.Prefix   // routed by this host; zero for none
-	PoolOnLAN  bool           // it is a range of a network of this host
-	BGP        bool           // the host has BGP peers
+	Listen     []string     // addresses that Mica will listen on; empty ones are left out
+	PublicPool netip.Prefix // routed by this host; zero for none
+	PoolOnLAN  bool         // it is a range of a network of this host
+	BGP        bool         // the host has BGP peers
+
+	// Outside6 applies the settings for IPv6 to the outside to what the host has; nil means off.
+	Outside6   func(kernel.Uplink6) (plan.Outside6, error)
 	VPCs       []netip.Prefix // ranges of VPCs that guests will be in
 	TunnelPort int            // UDP port of tunnels from other hosts; 0 is VXLAN's own
 	StorageDir string         // where images and volumes are, if not in DataDir
@@ -83,7 +88,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls,
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
-		h.bgpSessions,
+		h.bgpSessions, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.fsyncTime, h.clock,
 	}

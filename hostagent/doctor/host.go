@@ -29,6 +29,8 @@ type host struct {
 	setMatch func(ctx context.Context) error
 	// supportsIPv6 tries the filters of a dual-stack VPC; nil asks this kernel.
 	supportsIPv6 func() error
+	// uplink6 is what the host has of IPv6; nil asks this kernel.
+	uplink6 *kernel.Uplink6
 	// synchronized says whether something keeps the clock; nil asks this kernel.
 	synchronized func() (bool, error)
 }

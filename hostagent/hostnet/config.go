@@ -21,6 +21,7 @@ type Settings struct {
 	PoolOnLAN  bool // the pool is a range of a network of the host's own
 	PoolRouted bool // the owner's routers have routes to the pool
 	BGP        bgp.Settings
+	Outside6   Outside6Settings
 	// GuestReach are networks behind the host, beside the internet, that guests may begin
 	// connections to.
 	GuestReach []netip.Prefix

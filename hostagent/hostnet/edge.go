@@ -1,6 +1,7 @@
 package hostnet
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"net/netip"
 	"strings"
@@ -42,6 +43,7 @@ func (n *Network) Edge() *agentpb.EdgeStatus {
 	for _, s := range status.Sessions {
 		out.Bgp = append(out.Bgp, &agentpb.BGPSession{Peer: s.Peer, As: s.AS, State: s.State, Error: strings.ToValidUTF8(s.Error, "?")})
 	}
+	cmp.Or(n.outside6.Load(), &outside6{}).report(out, n.cfg.Outside6)
 	return out
 }
 
@@ -51,5 +53,8 @@ func (n *Simulated) Edge() *agentpb.EdgeStatus {
 	if len(n.cfg.BGP.Peers) > 0 {
 		out.BgpProblem = "a simulated host has no BGP sessions"
 	}
+	var o outside6
+	o.way, o.problem = n.cfg.Outside6.Way(simulatedUplink6)
+	o.report(out, n.cfg.Outside6)
 	return out
 }

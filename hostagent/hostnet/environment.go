@@ -23,13 +23,14 @@ type surroundings struct {
 	unlocked bool         // bridges hold no port to its MAC: rules do
 	mixed    bool         // filters cannot tell tunnels apart
 	noIPv6   bool         // the kernel cannot filter IPv6
+	outside6 plan.Outside6
 }
 
 // describe completes the plan's input with what is not assigned.
 func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.Underlay, input.MTU, input.GuestReach, input.TunnelPort = c.Underlay, max(c.MTU, c.LinkMTU), c.GuestReach, c.TunnelPort
 	input.Uplinks, input.Address, input.PoolLink = s.uplinks, s.address, s.poolLink
-	input.PoolRouted = c.PoolRouted
+	input.PoolRouted, input.Outside6 = c.PoolRouted, s.outside6
 	input.Members = append(input.Members, s.storage...)
 	input.Unlocked, input.MixedTunnels, input.NoIPv6 = s.unlocked, s.mixed, s.noIPv6
 }
@@ -53,6 +54,7 @@ func (n *Network) lookAround() error {
 			n.cfg.Log.Warn("public addresses are not reachable from the LAN", "err", err)
 		}
 	}
+	s.outside6 = n.lookOutside6(uplinks)
 	locks, _ := kernel.LocksPorts() // what is not known is done by rules
 	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
 	// A test that timed out on a busy host is no reason to take IPv6 away from running guests.

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -58,6 +59,8 @@ type Network struct {
 	lans     appliedLANs
 	next     time.Time // when all is looked at again; of Run
 	missed   prometheus.Counter
+
+	outside6 atomic.Pointer[outside6] // nil before the first look
 
 	mu       sync.Mutex
 	applied  uint64 // the assignments' revision that the kernel has

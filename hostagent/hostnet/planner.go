@@ -73,6 +73,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 		bound(&out.input, set)
 	}
 	s.around.describe(&out.input, p.cfg)
+	addGuests6(&out.input.Outside6, set, over)
 	var err error
 	if out.desired, err = plan.Build(out.input); err != nil {
 		return nil, err

@@ -106,6 +106,7 @@ type Config struct {
 	TunnelPort int      `flag:"tunnel-port"`
 
 	PoolRouted      bool     `flag:"public-pool-routed"`
+	IPv6Outside     string   `flag:"ipv6-outside"`
 	BGPPeers        []string `flag:"bgp-peer"`
 	BGPAS           string   `flag:"bgp-as"`
 	BGPPasswordFile string   `flag:"bgp-password-file"`

@@ -170,7 +170,7 @@ func (c *Config) checkAPI() (err error) {
 }
 
 func (c *Config) checkLists() (err error) {
-	if c.reach, err = parseIPv4Networks(c.GuestReach); err != nil {
+	if c.reach, err = parseNetworks(c.GuestReach); err != nil {
 		return c.named("guest-reach", err)
 	}
 	if c.eventReach, err = parseNetworks(c.EventReach); err != nil {

@@ -4,16 +4,24 @@ import (
 	"cmp"
 	"errors"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/hostagent/bgp"
+	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/netplane/plan"
 )
+
+// outsideAuto is the default of ipv6-outside.
+const outsideAuto = "auto"
 
 // sharedEdgeFlags are hosts' settings that servers have too, because they pass them to the hosts that join.
 func sharedEdgeFlags(f *pflag.FlagSet) {
 	f.Bool("public-pool-routed", false, "your routers have routes to the public pool, so guests' outbound traffic keeps its public address "+
 		"and is not masqueraded; an IPv4 --bgp-peer implies it")
+	f.String("ipv6-outside", outsideAuto, "`mode` in which guests' IPv6 reaches the outside: routed (guests keep their addresses), "+
+		"lan (guests appear in the uplink's current /64), off, or auto, which is routed with --ipv6-pool or an IPv6 --bgp-peer and otherwise lan")
 }
 
 // bgpFlags are a host's.
@@ -33,7 +41,8 @@ func (c *Config) checkEdge() error {
 	if c.PoolRouted && c.PoolOnLAN {
 		return c.named("public-pool-routed", errors.New("cannot be combined with public-pool-on-lan; remove one of them"))
 	}
-	return c.checkBGP()
+	known := slices.Contains([]plan.Mode6{"", outsideAuto, plan.Mode6Routed, plan.Mode6LAN, plan.Mode6Off}, plan.Mode6(c.IPv6Outside))
+	return cmp.Or(c.require(known, "ipv6-outside", c.IPv6Outside, "auto, routed, lan or off"), c.checkBGP())
 }
 
 func (c *Config) checkBGP() (err error) {
@@ -62,3 +71,17 @@ func (c *Config) checkBGP() (err error) {
 
 // poolRouted reports whether guests keep their public addresses on the way out.
 func (c *Config) poolRouted() bool { return c.PoolRouted || c.bgp.HasIPv4() && !c.PoolOnLAN }
+
+// outside6 returns how guests' IPv6 reaches the outside.
+func (c *Config) outside6() hostnet.Outside6Settings {
+	s := hostnet.Outside6Settings{Mode: plan.Mode6(c.IPv6Outside), Pool: c.pool6}
+	switch {
+	case s.Mode != "" && s.Mode != outsideAuto:
+		s.PrivateLAN = true
+	case c.pool6.IsValid() || c.bgp.HasIPv6():
+		s.Mode = plan.Mode6Routed
+	default:
+		s.Mode = plan.Mode6LAN
+	}
+	return s
+}

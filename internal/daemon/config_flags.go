@@ -194,7 +194,7 @@ func hostFlags(f *pflag.FlagSet) {
 		"the address that it uses to reach the servers)")
 	f.Int("tunnel-port", 4789, "UDP `port` on which this host receives VXLAN traffic; it can differ between hosts")
 	bgpFlags(f)
-	f.StringSlice("guest-reach", nil, "IPv4 addresses and CIDR `networks` that guests may connect to, in addition to the internet, "+
+	f.StringSlice("guest-reach", nil, "IP addresses and CIDR `networks` that guests may connect to, in addition to the internet, "+
 		"such as 192.168.50.0/24")
 	f.StringSlice("guest-resolvers", nil, "upstream DNS `servers` for guests, each as ADDRESS or ADDRESS:PORT (default: "+
 		"the servers in this host's /etc/resolv.conf)")

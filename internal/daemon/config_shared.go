@@ -19,6 +19,9 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 	if c.IPv6Pool != "" {
 		out["ipv6-pool"] = c.IPv6Pool
 	}
+	if c.IPv6Outside != "" && c.IPv6Outside != outsideAuto {
+		out["ipv6-outside"] = c.IPv6Outside
+	}
 	if c.PoolRouted {
 		out["public-pool-routed"] = true
 	}

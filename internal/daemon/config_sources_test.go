@@ -113,7 +113,11 @@ func TestConfigRefuses(t *testing.T) {
 		{[]string{"--accel", "hvf"}, "kvm or tcg"},
 		{[]string{"--metadata-tokens", "v2"}, "optional or required"},
 		{[]string{"--issuer-reach", "sso.example"}, "issuer-reach: "},
-		{[]string{"--guest-reach", "2001:db8::/64"}, "IPv4"},
+		{[]string{"--guest-reach", "2001:db8::1/64"}, "network"},
+		{[]string{"--ipv6-outside", "nat"}, "auto, routed, lan or off"},
+		{[]string{"--public-pool-routed", "--public-pool-on-lan"}, "cannot be combined"},
+		{[]string{"--bgp-peer", "198.51.100.1"}, "requires bgp-as"},
+		{[]string{"--bgp-peer", "router", "--bgp-as", "64512"}, "ADDRESS=AS"},
 		{[]string{"--guest-resolvers", "dns.example"}, "192.0.2.53"},
 	} {
 		if _, err := load(t, c.args...); err == nil || !strings.Contains(err.Error(), c.want) {

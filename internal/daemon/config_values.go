@@ -30,17 +30,6 @@ func parseNetworks(all []string) (out []netip.Prefix, err error) {
 	return out, nil
 }
 
-// parseIPv4Networks is parseNetworks for settings of guests' networks, which have no IPv6.
-func parseIPv4Networks(all []string) ([]netip.Prefix, error) {
-	out, err := parseNetworks(all)
-	for i, p := range out {
-		if !p.Addr().Is4() {
-			return nil, fmt.Errorf("%q: must be an IPv4 address, or a network such as 192.168.50.0/24", all[i])
-		}
-	}
-	return out, err
-}
-
 var bucketName = regexp.MustCompile(`^([0-9]{12}/)?[a-z0-9][a-z0-9.-]{1,62}$`)
 
 // parseBuckets reads name=place.

@@ -19,7 +19,7 @@ func doctorConfig(cfg *Config) doctor.Config {
 		Arch: cfg.guestArch(), Cores: cfg.GuestCores,
 		AccelCache: filepath.Join(cfg.DataDir, "agent", "accel"), Listen: []string{cfg.Listen, cfg.ListenHTTP}, PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN,
 		StorageDir: cfg.StorageDir, TunnelPort: cfg.TunnelPort, Server: cfg.serverAlone(), DedicatedCPUs: cfg.DedicatedCPUs,
-		BGP:  len(cfg.bgp.Peers) > 0,
+		BGP: len(cfg.bgp.Peers) > 0, Outside6: cfg.outside6().Way,
 		VPCs: []netip.Prefix{netip.MustParsePrefix("172.31.0.0/16")},
 	}
 }

@@ -55,7 +55,7 @@ func (k *Kernel) applyAll(ctx context.Context, d plan.Desired) error {
 				errs = append(errs, fmt.Errorf("%s: %w", n.Name, err))
 			}
 		}
-		rest = append(rest, k.applyRootLinks(d.Host), k.applyPeers(d), k.applyNATs(ctx, d))
+		rest = append(rest, k.applyRootLinks(ctx, d.Host), k.applyPeers(d), k.applyNATs(ctx, d))
 	}
 	err := errors.Join(append(rest, k.removeOrphans(d))...)
 	k.settled = err == nil

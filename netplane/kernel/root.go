@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"net"
 	"net/netip"
 	"regexp"
 	"slices"
@@ -115,7 +116,7 @@ func (t *tableAsRead) only(ours func(string) bool) *tableAsRead {
 // isOurs tells our chains from those of a Mica whose prefix begins as ours does.
 func isOurs(r plan.HostNamespace, chain string) bool {
 	name, ok := strings.CutPrefix(chain, r.ChainPrefix)
-	return ok && (name == "TUNNELS" || name == "MEMBERS" || slices.Contains(rootChains, name))
+	return ok && (name == "TUNNELS" || name == "MEMBERS" || name == "SOURCES" || slices.Contains(rootChains, name))
 }
 
 // routePriority marks the host's unreachable routes as ours and no other Mica's.
@@ -124,7 +125,15 @@ func (k *Kernel) routePriority() int {
 }
 
 // applyRootLinks completes what hangs on the host's ends of the links.
-func (k *Kernel) applyRootLinks(r plan.HostNamespace) error {
+func (k *Kernel) applyRootLinks(ctx context.Context, r plan.HostNamespace) error {
+	err := k.applyRootIPv6(ctx, r)
+	if err != nil {
+		err, r = fmt.Errorf("the host's IPv6: %w", err), withoutClosed6(r)
+	}
+	return errors.Join(err, k.applyRootRoutes(r))
+}
+
+func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {
 	for _, l := range r.Links {
 		link, err := netlink.LinkByName(l.Name)
 		if err != nil {
@@ -211,6 +220,9 @@ func (k *Kernel) applyVeth(r plan.HostNamespace, n plan.Namespace) error {
 		}
 	}
 	var own []plan.Sysctl
+	if link.Attrs().Flags&net.FlagUp == 0 { // applyRootIPv6 switches it on, after the host's rules
+		own = append(own, disableIPv6(l.Name))
+	}
 	for _, s := range r.Sysctls {
 		if strings.Contains(s.Path, "/conf/"+l.Name+"/") {
 			own = append(own, s)

@@ -40,7 +40,7 @@ func (k *Kernel) Update(ctx context.Context, d plan.Desired) error {
 	}
 	whole, errs := k.updateNamespaces(ctx, before.Host, d)
 	if whole || !sameRoot(before.Host, d.Host) {
-		rest = append(rest, k.applyRootLinks(d.Host))
+		rest = append(rest, k.applyRootLinks(ctx, d.Host))
 	} else {
 		rest = append(rest, k.amendRoutes(before.Host.Routes, d.Host.Routes, ""))
 	}

@@ -54,6 +54,7 @@ type HostNamespace struct {
 	// Tables has our own chains only; Jumps ties them to the built-in ones.
 	Tables []Table
 	Jumps  []Jump
+	IPv6   HostIPv6
 }
 
 // Sysctl is a file below /proc/sys and its value. One that is optional may be missing.

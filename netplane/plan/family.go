@@ -89,6 +89,8 @@ func (v VPC) view(f Family) VPC {
 	dualStack := len(v.CIDRs6) > 0
 	if f == IPv6 {
 		v = v.addressedByIPv6()
+	} else {
+		v.gateway6 = gateway6{}
 	}
 	v.Subnets = slices.Clone(v.Subnets)
 	for i, s := range v.Subnets {
@@ -122,7 +124,7 @@ func (v VPC) view(f Family) VPC {
 func (v VPC) addressedByIPv6() VPC {
 	out := VPC{
 		ID: v.ID, CIDRs: v.CIDRs6, Groups: v.Groups, PrefixLists: v.PrefixLists, ACLs: v.ACLs, Peerings: v.Peerings,
-		LogFlows: v.LogFlows, DNS: v.DNS,
+		LogFlows: v.LogFlows, DNS: v.DNS, gateway6: v.gateway6,
 	}
 	has := map[string]bool{}
 	for _, s := range v.Subnets {

@@ -90,7 +90,7 @@ func (n *nsBuilder) filterTable() Table {
 		Chain{Name: chainEgress, Rules: n.dispatch("src", "-out")},
 		Chain{Name: chainIngress, Rules: n.ingressRules()},
 		Chain{Name: chainDelivered, Rules: n.deliveredRules()})
-	t.Chains = append(t.Chains, acls...)
+	t.Chains = slices.Concat(t.Chains, n.gatewayChains6(), acls)
 	if len(n.vpc.Peerings) > 0 {
 		t.Chains = append(t.Chains, Chain{Name: chainPeered, Rules: n.peeredRules()})
 	}
@@ -131,7 +131,7 @@ func (n *nsBuilder) viaRealm(realm int) string {
 
 func (n *nsBuilder) ingressRules() []string {
 	var out []string
-	if n.vpc.InternetGateway {
+	if n.vpc.InternetGateway || n.vpc.gateway6.open() {
 		out = append(out, "-o gw -j ACCEPT")
 	}
 	if len(n.vpc.Peerings) > 0 {
@@ -322,7 +322,7 @@ func (n *nsBuilder) portRules() []string {
 // that asks for a neighbour's public address goes out and comes in again, so that
 // the neighbour sees the public address, as on EC2.
 func (n *nsBuilder) natTable() Table {
-	t := Table{Name: "nat", Chains: []Chain{
+	t := Table{Name: "nat", Family: n.family, Chains: []Chain{
 		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{"-i gw -j " + chainInbound}},
 		{Name: "INPUT", Policy: "ACCEPT"},
 		{Name: "OUTPUT", Policy: "ACCEPT"},
@@ -331,8 +331,8 @@ func (n *nsBuilder) natTable() Table {
 	in, out := Chain{Name: chainInbound}, Chain{Name: chainOutbound}
 	for _, i := range n.vpc.Interfaces {
 		for _, a := range n.vpc.public(i) {
-			in.Rules = append(in.Rules, fmt.Sprintf("-d %s/32 -j DNAT --to-destination %s", a.Public, a.IP))
-			out.Rules = append(out.Rules, fmt.Sprintf("-s %s/32 -j SNAT --to-source %s", a.IP, a.Public))
+			in.Rules = append(in.Rules, fmt.Sprintf("-d %s -j DNAT --to-destination %s", host32(a.Public), a.IP))
+			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", host32(a.IP), a.Public))
 		}
 	}
 	t.Chains = append(t.Chains, in, out)

@@ -106,7 +106,7 @@ func (j judge) follow(h Hop, src Interface) Verdict {
 		switch {
 		case j.v.contains(f.Dst):
 			return no("traffic to the VPC's own addresses cannot leave the VPC")
-		case ok && f.Tracked && !f.NATSrc.IsValid():
+		case ok && f.Tracked && !f.NATSrc.IsValid() && pub != f.Src:
 			return no("the connection did not leave the VPC as %s", pub)
 		case ok:
 			return yes("leaves the VPC as %s", pub)
@@ -199,7 +199,7 @@ func (j judge) egress(src Interface, here bool) (bool, string) {
 	case j.remote(j.flow.Src):
 		return true, "the source's host checked egress"
 	case j.v.contains(j.flow.Src): // the VPC's, and nobody's that we know of
-	case j.flow.NATDst.IsValid():
+	case j.fromOutside():
 		return true, "from outside, to a public address"
 	default:
 		if s, ok := j.v.subnetOf(j.flow.Dst); ok {

@@ -1,14 +1,198 @@
 package plan
 
-// This file holds what IPv6 needs of the gw link. Its methods run on the builder of the IPv6 view, in which
-// InternetGateway is false; n.out.VPC is the whole VPC.
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"slices"
+)
+
+// This file holds what IPv6 needs of the gw link. Its methods run on the IPv6 view, in which InternetGateway is false.
+
+// chainGateway decides whether a new connection from outside comes through the internet gateway.
+const chainGateway = "gateway"
+
+// hostHop6 and guestHop6 are the IPv6 counterparts of hostHop and guestHop.
+var (
+	hostHop6  = netip.MustParseAddr("fe80::a9fe:1")
+	guestHop6 = netip.MustParseAddr("fe80::a9fe:2")
+)
+
+// gateway6 is a VPC's way to the outside for IPv6. It is zero if the link to the host carries no IPv6.
+type gateway6 struct {
+	Outside6
+	internet bool // the VPC has an internet gateway
+}
+
+// withGateway6 returns the whole VPC with its way to the outside, if it has an IPv6 route to a gateway.
+func (v VPC) withGateway6(o Outside6) VPC {
+	v.gateway6 = gateway6{o, v.InternetGateway}
+	leaves := func(s Subnet) bool { return s.CIDR6.IsValid() && v.leaves6(s) }
+	if len(v.CIDRs6) == 0 || !slices.ContainsFunc(v.Subnets, leaves) {
+		v.gateway6 = gateway6{}
+	}
+	return v
+}
+
+// takes reports whether a route leads to the outside.
+func (g gateway6) takes(r SubnetRoute) bool {
+	return g.open() && r.To.Addr().Is6() && (r.Target == TargetEgressOnly || r.Target == TargetInternet && g.internet)
+}
+
+// leaves6 reports whether a subnet has an IPv6 route to the internet gateway or to the egress-only gateway.
+func (v VPC) leaves6(s Subnet) bool { return slices.ContainsFunc(s.Routes, v.gateway6.takes) }
+
+// outward6 reports whether an interface's IPv6 addresses are in force outside.
+func (v VPC) outward6(i Interface) bool {
+	s, ok := v.subnet(i.SubnetID)
+	return ok && v.leaves6(s) && !v.gateway6.Withdrawn[i.ID]
+}
+
+// public6 returns an interface's IPv6 addresses with those that stand for them outside.
+func (v VPC) public6(i Interface) (out []PrivateAddress) {
+	if !v.outward6(i) {
+		return nil
+	}
+	for _, a := range i.IPv6 {
+		if outside := v.gateway6.Of(a); outside.IsValid() {
+			out = append(out, PrivateAddress{a, outside})
+		}
+	}
+	return out
+}
+
+// routedPrefixes returns an interface's delegated prefixes that are in force outside. A host cannot answer for a prefix on a LAN.
+func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
+	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6Routed || !v.outward6(i) {
+		return nil
+	}
+	return i.Prefixes6
+}
+
+// privateOf is the reverse of publicOf.
+func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
+	for _, a := range v.public(i) {
+		if a.Public == public {
+			return a.IP, true
+		}
+	}
+	return public, containsAddr(v.routedPrefixes(i), public)
+}
+
+// admits6 reports whether an outside address can open connections to a subnet: the subnet must route the replies to the
+// internet gateway, and not to the egress-only gateway.
+func (v VPC) admits6(s Subnet, from netip.Addr) bool {
+	h := v.hop(s, from)
+	return h.Kind == HopInternet && h.ID == TargetInternet && !containsAddr(v.inside6(), from)
+}
+
+// inside6 returns the ranges that no packet from outside may claim as its source, because it could pass for a group's member.
+func (v VPC) inside6() []netip.Prefix {
+	out := slices.Clone(v.CIDRs)
+	for _, p := range v.Peerings {
+		out = append(out, p.CIDRs...)
+	}
+	return append(out, Services6)
+}
+
+// fromOutside reports whether a flow has entered through the internet gateway, and would do so again.
+func (j judge) fromOutside() bool {
+	f := j.flow
+	if f.Dst.Is4() {
+		return f.NATDst.IsValid()
+	}
+	i, here := j.byAddress(f.Dst)
+	outside, public := j.v.publicOf(i, f.Dst)
+	s, _ := j.v.subnet(i.SubnetID)
+	return here && public && outside == cmp.Or(f.NATDst, f.Dst) && j.v.admits6(s, f.Src)
+}
 
 // gatewayRaw6 returns the last rules of raw PREROUTING.
-func (n *nsBuilder) gatewayRaw6() []string { return []string{"-i gw -j DROP"} }
+func (n *nsBuilder) gatewayRaw6() (out []string) {
+	if !n.vpc.gateway6.open() {
+		return []string{"-i gw -j DROP"}
+	}
+	for _, c := range n.vpc.inside6() {
+		out = append(out, fmt.Sprintf("-s %s -i gw -j DROP", c.Masked()))
+	}
+	return out
+}
 
 // gatewayForward6 returns the rules of FORWARD for new connections, before the source's groups are checked.
-func (n *nsBuilder) gatewayForward6() []string { return []string{"-o gw -j DROP"} }
+func (n *nsBuilder) gatewayForward6() (out []string) {
+	if !n.vpc.gateway6.open() {
+		return []string{"-o gw -j DROP"}
+	}
+	for _, c := range n.vpc.CIDRs {
+		out = append(out, fmt.Sprintf("-d %s -o gw -j DROP", c.Masked()))
+	}
+	if n.vpc.gateway6.Mode == Mode6LAN {
+		out = append(out, "-i gw -m conntrack ! --ctstate DNAT -j DROP")
+	}
+	public := IPv6.set(setPublic)
+	return append(out,
+		"-i gw -m set ! --match-set "+public+" dst -j DROP",
+		"-i gw -j "+chainGateway,
+		"-i gw -g "+chainIngress,
+		"-o gw -m set ! --match-set "+public+" src -j DROP")
+}
 
-// buildGateway6 adds the IPv6 routes, neighbours and tables of the gw link to n.out and to the host's namespace.
+// gatewayChains6 returns the chain that is admits6 in the kernel, if there is a gateway.
+func (n *nsBuilder) gatewayChains6() []Chain {
+	if !n.vpc.gateway6.open() {
+		return nil
+	}
+	c := Chain{Name: chainGateway}
+	for _, s := range n.vpc.Subnets {
+		if !slices.ContainsFunc(s.Routes, func(r SubnetRoute) bool { return r.Target == TargetInternet && n.vpc.gateway6.takes(r) }) {
+			continue
+		}
+		routes := slices.Clone(s.Routes)
+		slices.SortStableFunc(routes, func(a, b SubnetRoute) int { return b.To.Bits() - a.To.Bits() })
+		for _, r := range routes {
+			from, verdict := "", "DROP"
+			if r.To.Bits() > 0 { // ip6tables-save does not print ::/0
+				from = fmt.Sprintf("-s %s ", r.To.Masked())
+			}
+			if r.Target == TargetInternet {
+				verdict = "RETURN"
+			}
+			if r.To.IsValid() && !r.To.Addr().Is4In6() {
+				c.Rules = append(c.Rules, fmt.Sprintf("%s-o %s -j %s", from, BridgeName(s.ID), verdict))
+			}
+		}
+	}
+	c.Rules = append(c.Rules, "-j DROP")
+	return []Chain{c}
+}
+
+// buildGateway6 adds the IPv6 routes, neighbours, set and translation of the gw link to n.out and to the host's namespace.
 // It runs after the rest of the namespace is planned.
-func (n *nsBuilder) buildGateway6(*HostNamespace) {}
+func (n *nsBuilder) buildGateway6(root *HostNamespace) {
+	if !n.vpc.gateway6.open() {
+		return
+	}
+	link := n.gatewayLink()
+	if !n.vpc.gateway6.internet { // only an egress-only gateway
+		root.Links = append(root.Links, link)
+	}
+	root.Neighbours = append(root.Neighbours, Neighbour{link.Name, guestHop6, link.PeerMAC})
+	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop6, link.MAC})
+	n.out.Routes = append(n.out.Routes, Route{To: IPv6.Everywhere(), Via: hostHop6, Link: GatewayLink})
+	public := Set{Name: IPv6.set(setPublic), Type: SetHashNet, Family: IPv6}
+	for _, i := range n.vpc.Interfaces {
+		for _, a := range n.vpc.public6(i) {
+			public.Members = append(public.Members, Member{IP: a.IP})
+			root.Routes = append(root.Routes, Route{To: host32(a.Public), Via: guestHop6, Link: link.Name})
+		}
+		for _, p := range n.vpc.routedPrefixes(i) {
+			public.Members = append(public.Members, Member{IP: p.Addr(), Bits: p.Bits()})
+			root.Routes = append(root.Routes, Route{To: p, Via: guestHop6, Link: link.Name})
+		}
+	}
+	sortMembers([]Set{public})
+	n.out.Sets = append(n.out.Sets, public)
+	if n.vpc.gateway6.Mode == Mode6LAN {
+		n.out.Tables = append(n.out.Tables, n.natTable())
+	}
+}

@@ -70,6 +70,8 @@ type VPC struct {
 	InternetGateway bool          // public addresses work: 1:1 NAT
 	LogFlows        bool          // what is tracked is counted, and what is dropped is shown to NFLOG
 	DNS             bool          // the resolver answers at the VPC's base + 2 and 169.254.169.253
+
+	gateway6 gateway6 // set by the builder
 }
 
 // Subnet is one subnet. Router is its first usable address when left invalid.

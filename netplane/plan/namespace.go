@@ -16,7 +16,7 @@ const (
 )
 
 func (n *nsBuilder) build(root *HostNamespace) {
-	whole := n.vpc
+	whole := n.vpc.withGateway6(n.host.Outside6)
 	n.vpc = whole.view(IPv4)
 	n.members = n.vpc.groupMembers()
 	n.out = Namespace{
@@ -243,14 +243,12 @@ func pairsSet(subnetID string) string { return "pairs-" + tail(subnetID, 11) }
 // buildGateway ties the namespace to the host: a veth pair whose ends know each
 // other's MAC, so that neither side ever asks by ARP.
 func (n *nsBuilder) buildGateway(root *HostNamespace) {
-	name := GatewayName(n.host.Prefix, n.vpc.ID)
-	outer := derivedMAC(n.host.Prefix, n.vpc.ID, "host")
-	inner := derivedMAC(n.host.Prefix, n.vpc.ID, "gateway")
-	root.Links = append(root.Links, Link{
-		Name: name, Kind: KindVeth, MAC: outer, MTU: n.host.MTU,
-		Peer: GatewayLink, PeerMAC: inner, PeerIn: n.out.Name,
-	})
-	root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
+	link := n.gatewayLink()
+	name, outer, inner := link.Name, link.MAC, link.PeerMAC
+	root.Links = append(root.Links, link)
+	if !n.out.VPC.gateway6.open() {
+		root.Sysctls = append(root.Sysctls, Sysctl{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true})
+	}
 	root.Neighbours = append(root.Neighbours, Neighbour{name, guestHop, inner})
 	n.out.Neighbours = append(n.out.Neighbours, Neighbour{GatewayLink, hostHop, outer})
 	n.out.Routes = append(n.out.Routes, Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: hostHop, Link: GatewayLink})
@@ -258,6 +256,14 @@ func (n *nsBuilder) buildGateway(root *HostNamespace) {
 		for _, a := range n.vpc.public(i) {
 			root.Routes = append(root.Routes, Route{To: host32(a.Public), Via: guestHop, Link: name, Source: n.host.Address})
 		}
+	}
+}
+
+// gatewayLink is the host's end of the veth pair to the namespace.
+func (n *nsBuilder) gatewayLink() Link {
+	return Link{
+		Name: GatewayName(n.host.Prefix, n.vpc.ID), Kind: KindVeth, MAC: derivedMAC(n.host.Prefix, n.vpc.ID, "host"), MTU: n.host.MTU,
+		Peer: GatewayLink, PeerMAC: derivedMAC(n.host.Prefix, n.vpc.ID, "gateway"), PeerIn: n.out.Name,
 	}
 }
 

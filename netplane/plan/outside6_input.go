@@ -14,6 +14,8 @@ type Outside6 struct {
 	LANLink   string
 	// LANIDs has the low 64 bits that each guest address gets behind LANPrefix. An address without an entry stays in its VPC.
 	LANIDs map[netip.Addr]uint64
+	// Withdrawn has the IDs of interfaces whose guests have ended here. Another host may have their addresses by now.
+	Withdrawn map[string]bool
 }
 
 // Mode6 is a way to the outside for IPv6.

@@ -118,6 +118,7 @@ func Build(h Host) (Desired, error) {
 		h.Members = append(h.Members, m.Host)
 	}
 	finishRoot(h, &d.Host)
+	finishRoot6(h, &d)
 	d.Host.guardTunnels(h, vnis, members)
 	d.Warnings = append(d.Warnings, unheard(h, members)...)
 	return d, nil
@@ -240,6 +241,9 @@ func (v VPC) subnetOf(a netip.Addr) (Subnet, bool) {
 
 // public are the interface's addresses that have a public one in force.
 func (v VPC) public(i Interface) []PrivateAddress {
+	if v.family() == IPv6 {
+		return v.public6(i)
+	}
 	s, ok := v.subnet(i.SubnetID)
 	if !ok || !v.reachesInternet(s) {
 		return nil
@@ -253,6 +257,9 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 		if a.IP == private {
 			return a.Public, true
 		}
+	}
+	if containsAddr(v.routedPrefixes(i), private) {
+		return private, true
 	}
 	return netip.Addr{}, false
 }

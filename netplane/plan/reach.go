@@ -12,6 +12,8 @@ import (
 type Site struct {
 	VPCs []VPC
 	Pool netip.Prefix // of public addresses
+	// Outside6 is the way to the outside for IPv6 that all hosts have.
+	Outside6 Outside6
 }
 
 // Probe is the first packet of a connection. From outside, VPC is empty.
@@ -35,7 +37,7 @@ type Reached struct {
 func (s Site) Reach(p Probe) Reached {
 	s.VPCs = slices.Clone(s.VPCs)
 	for i, v := range s.VPCs {
-		s.VPCs[i] = v.view(FamilyOf(p.Src))
+		s.VPCs[i] = v.withGateway6(s.Outside6).view(FamilyOf(p.Src))
 	}
 	w := &walk{site: s, probe: p}
 	var v Verdict
@@ -216,18 +218,23 @@ func (w *walk) peer(v VPC, h Hop, src, dst netip.Addr) Verdict {
 func (w *walk) arrive(src, dst netip.Addr) Verdict {
 	for _, v := range w.site.VPCs {
 		for _, i := range v.Interfaces {
-			for _, a := range v.public(i) {
-				if a.Public != dst {
-					continue
-				}
-				s, _ := v.subnet(i.SubnetID)
-				if v.contains(src) || slices.ContainsFunc(v.Peerings, func(p Peering) bool { return containsAddr(p.CIDRs, src) }) {
-					return no("%s is not an external address", src)
-				}
-				w.say("%s maps to %s in %s", dst, a.IP, v.ID)
-				w.ways = append(w.ways, way{v, s, src, HopInternet, ""})
-				return w.enter(v, s, true, src, a.IP)
+			private, ok := v.privateOf(i, dst)
+			if !ok {
+				continue
 			}
+			s, _ := v.subnet(i.SubnetID)
+			if v.contains(src) || slices.ContainsFunc(v.Peerings, func(p Peering) bool { return containsAddr(p.CIDRs, src) }) {
+				return no("%s is not an external address", src)
+			}
+			if dst.Is6() && !v.admits6(s, src) {
+				return no("%s does not route %s to the internet gateway", s.ID, src)
+			}
+			w.say("%s maps to %s in %s", dst, private, v.ID)
+			w.ways = append(w.ways, way{v, s, src, HopInternet, ""})
+			return w.enter(v, s, true, src, private)
+		}
+		if dst.Is6() && v.contains(dst) {
+			return no("%s is not reachable from outside %s", dst, v.ID)
 		}
 	}
 	if w.site.Pool.IsValid() && w.site.Pool.Contains(dst) || w.probe.VPC == "" {

@@ -46,7 +46,9 @@ func finishRoot(h Host, r *HostNamespace) {
 		}
 	}
 	for _, n := range h.GuestReach {
-		forward = append(forward, fmt.Sprintf("-d %s -i %s -j ACCEPT", n.Masked(), ours))
+		if n.Addr().Is4() {
+			forward = append(forward, fmt.Sprintf("-d %s -i %s -j ACCEPT", n.Masked(), ours))
+		}
 	}
 	if len(members.Rules) > 0 {
 		forward = append(forward, fmt.Sprintf("-i %s -j %s", ours, members.Name))

@@ -19,7 +19,7 @@ type HopKind int
 const (
 	HopNone      HopKind = iota // no route, or one to what is gone
 	HopLocal                    // within the VPC
-	HopInternet                 // the internet gateway
+	HopInternet                 // the internet gateway, or the egress-only gateway
 	HopInterface                // a router's or NAT gateway's interface
 	HopPeering
 )
@@ -58,7 +58,7 @@ func (v VPC) hop(s Subnet, to netip.Addr) Hop {
 func (v VPC) target(r SubnetRoute) Hop {
 	h := Hop{HopNone, r.Target, r.To.Masked()}
 	switch {
-	case r.Target == TargetInternet && v.InternetGateway:
+	case r.Target == TargetInternet && v.InternetGateway, v.gateway6.takes(r):
 		h.Kind = HopInternet
 	case strings.HasPrefix(r.Target, "eni-"):
 		if _, _, ok := v.nextHop(r.Target); ok {
@@ -162,7 +162,7 @@ func (n *nsBuilder) route(h Hop, realms map[string]int) Route {
 	r := Route{To: h.Route}
 	switch h.Kind {
 	case HopInternet:
-		r.Via, r.Link = hostHop, GatewayLink
+		r.Via, r.Link = [...]netip.Addr{IPv4: hostHop, IPv6: hostHop6}[n.family], GatewayLink
 	case HopInterface:
 		via, subnet, _ := n.vpc.nextHop(h.ID)
 		r.Via, r.Link = via, BridgeName(subnet)

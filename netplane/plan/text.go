@@ -113,6 +113,7 @@ func (r HostNamespace) write(b *strings.Builder) {
 	for _, j := range r.Jumps {
 		fmt.Fprintf(b, "  jump %s %s -> %s\n", j.Table, j.Chain, j.To)
 	}
+	r.IPv6.write(b)
 	writeLinks(b, r.Links, nil, r.Routes, r.Neighbours)
 }
 

@@ -1,6 +1,9 @@
 package model
 
-import "net/netip"
+import (
+	"encoding/binary"
+	"net/netip"
+)
 
 // HostEdge is what a host last reported about its connection to the networks outside the cloud.
 type HostEdge struct {
@@ -38,3 +41,16 @@ const (
 	IPv6OutsideLAN    = "lan"    // guests appear in the uplink's /64
 	IPv6OutsideOff    = "off"
 )
+
+// Outside returns the address under which a guest's address appears beyond this host, or the zero Addr if it has none.
+func (h HostIPv6) Outside(a IPv6Address) netip.Addr {
+	switch {
+	case h.Mode == IPv6OutsideRouted:
+		return a.IP
+	case h.Mode == IPv6OutsideLAN && h.LANPrefix.IsValid():
+		b := h.LANPrefix.Addr().As16()
+		binary.BigEndian.PutUint64(b[8:], a.LANID())
+		return netip.AddrFrom16(b)
+	}
+	return netip.Addr{}
+}

@@ -1,0 +1,168 @@
+package kernel
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/vishvananda/netlink"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// root6File exists from before Mica first changes the host's IPv6 until its rules and proxy entries are gone. A host
+// without the file is not even read. The file lists the proxy entries that may be ours, because they carry no mark.
+func (k *Kernel) root6File() string {
+	return filepath.Join(k.cfg.StateDir, "ipv6-"+k.cfg.Prefix+".json")
+}
+
+// applyRootIPv6 makes the host's side of IPv6 what the plan wants, except routes and neighbours. A link has IPv6 only
+// while the host's rules for it are in force.
+func (k *Kernel) applyRootIPv6(ctx context.Context, r plan.HostNamespace) error {
+	var ours, want []proxy
+	text, err := os.ReadFile(k.root6File())
+	used, wanted := !errors.Is(err, os.ErrNotExist), len(r.IPv6.Links) > 0
+	if !used && !wanted {
+		return nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &ours)
+	}
+	if used && err != nil {
+		return err
+	}
+	for _, a := range r.IPv6.Proxies {
+		want = append(want, proxy{r.IPv6.ProxyLink, a})
+	}
+	if changed := !slices.Equal(ours, want); changed || !used {
+		if err := k.noteProxies(slices.Concat(ours, want)); err != nil {
+			return err
+		}
+	}
+	if err := k.closeGateways6(r); err != nil {
+		return err
+	}
+	if err := k.applyWall6(ctx, r); err != nil {
+		return err
+	}
+	if err := k.openGateways6(r.IPv6); err != nil {
+		return err
+	}
+	switch err := k.applyProxies(ours, want); {
+	case err != nil:
+		return err
+	case !wanted:
+		return os.Remove(k.root6File())
+	case !slices.Equal(ours, want):
+		return k.noteProxies(want)
+	}
+	return nil
+}
+
+func (k *Kernel) noteProxies(list []proxy) error {
+	seen := map[proxy]bool{}
+	text, err := json.Marshal(slices.DeleteFunc(slices.Clone(list), func(p proxy) bool {
+		again := seen[p]
+		seen[p] = true
+		return again
+	}))
+	if err != nil {
+		return err
+	}
+	return k.writeState(k.root6File(), text)
+}
+
+// closeGateways6 switches IPv6 off on the links that are not to have it, including those that are about to be deleted.
+func (k *Kernel) closeGateways6(r plan.HostNamespace) error {
+	links, err := nlmsg.Retry(netlink.LinkList)
+	if err != nil {
+		return err
+	}
+	var off []plan.Sysctl
+	for _, l := range links {
+		if name := l.Attrs().Name; l.Type() == "veth" && strings.HasPrefix(name, r.LinkPattern) && !slices.Contains(r.IPv6.Links, name) {
+			off = append(off, disableIPv6(name))
+		}
+	}
+	return k.applySysctls(off, "")
+}
+
+func (k *Kernel) openGateways6(x plan.HostIPv6) error {
+	if len(x.Links) == 0 {
+		return nil
+	}
+	if err := k.forwardIPv6(x.ProxyLink); err != nil {
+		return err
+	}
+	for _, l := range x.Links {
+		if err := k.applySysctls(gatewaySysctls6(l), ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// applyWall6 is applyRootFilters for ip6tables. Chains and jumps change in one transaction.
+func (k *Kernel) applyWall6(ctx context.Context, r plan.HostNamespace) error {
+	const program, table = "ip6tables", "filter"
+	r.Tables, r.Jumps = r.IPv6.Tables, r.IPv6.Jumps
+	s := k.state("/" + program) // no namespace has this name
+	if k.untouched(s) && sameTables(s.ip, r.Tables) {
+		return nil
+	}
+	s.wanted = false
+	defer func(before int) { k.counts.HostExecs += k.counts.Execs - before }(k.counts.Execs)
+	gen, genErr := generation()
+	text, err := k.run(ctx, "", program+"-save")
+	if err != nil {
+		return err
+	}
+	want, read := plan.Table{Name: table}, parseSave(text)
+	if len(r.Tables) > 0 {
+		want = r.Tables[0]
+	}
+	chains, names := s.diff(program, want, read[table].only(func(chain string) bool { return isOurs(r, chain) }))
+	jumps := diffJumps(r, read)
+	if len(names) == 0 && jumps.none() {
+		s.ip, s.generation, s.wanted = r.Tables, gen, genErr == nil
+		return nil
+	}
+	var input strings.Builder
+	fmt.Fprintf(&input, "*%s\n", table)
+	for _, j := range jumps.obsolete {
+		fmt.Fprintf(&input, "-D %s -j %s\n", j.Chain, j.To)
+	}
+	moves, moved := jumps.moves(table)
+	input.WriteString(chains + moves)
+	for _, j := range jumps.missing {
+		fmt.Fprintf(&input, "-I %s 1 -j %s\n", j.Chain, j.To)
+		moved = append(moved, jumpName(j))
+	}
+	input.WriteString("COMMIT\n")
+	err = k.do(program+"-restore "+strings.Join(append(names, moved...), ", "), func() error {
+		_, err := k.run(ctx, input.String(), program+"-restore", k.restoreArgs()...)
+		return err
+	})
+	if err == nil {
+		_, err = k.verify(ctx, s, "", r.Tables, nil) // the next Apply reads again, and sees whether a jump was displaced meanwhile
+	}
+	return err
+}
+
+// withoutClosed6 leaves out the IPv6 routes and neighbours of links whose IPv6 could not be switched on, so that IPv4
+// still works there.
+func withoutClosed6(r plan.HostNamespace) plan.HostNamespace {
+	open := map[string]bool{}
+	for _, l := range r.IPv6.Links {
+		open[l] = readSysctl(disableIPv6(l).Path) == "0"
+	}
+	r.Routes = only(r.Routes, func(x plan.Route) bool { return x.To.Addr().Is4() || open[x.Link] })
+	r.Neighbours = only(r.Neighbours, func(x plan.Neighbour) bool { return x.IP.Is4() || open[x.Link] })
+	return r
+}
