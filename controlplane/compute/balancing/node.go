@@ -29,7 +29,7 @@ func StateOf(r store.Reader, b *model.LoadBalancer) (state, reason string) {
 		}
 		if n.Host == "" {
 			reason = "No host in the region can run the load balancer. Install haproxy on a host, and restart Mica on that host. " +
-				"Regular expressions, transforms, renamed headers and IPv6 also require an upgraded host."
+				"Regular expressions, transforms, renamed headers, IPv6, client IP preservation and PrivateLink also require an upgraded host."
 		} else if n.Failure.Message != "" {
 			reason = n.Failure.Message
 		}

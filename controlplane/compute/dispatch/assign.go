@@ -322,6 +322,7 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	}
 	acls, aclOf := a.acls(id, v.DualStack())
 	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
+	out.Forwarders = a.forwarders(id)
 	gateways := map[string]bool{}
 	for g := range store.InternetGateways.By(a.r, "vpc", id) {
 		gateways[g.ID], out.InternetGateway = true, true

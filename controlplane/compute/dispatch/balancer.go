@@ -31,6 +31,9 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 	}
 	for _, g := range balancing.GroupsOf(a.r, b.ID) {
 		out.Groups = append(out.Groups, a.targetGroup(b, g, zone))
+		if g.ClientAddress == model.ClientAddressKept {
+			out.PrivateIp = text(node.PrivateIP)
+		}
 	}
 	for _, n := range lifecycle.Nodes(a.r, b.ID) {
 		if h := store.Hosts.Get(a.r, n.Host); h != nil && h.ID != a.host && h.Underlay.IsValid() {
@@ -93,6 +96,7 @@ func toRoute(rule *model.ListenerRule) *agentpb.Balancer_Route {
 
 func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone string) *agentpb.Balancer_TargetGroup {
 	out := &agentpb.Balancer_TargetGroup{Arn: g.ID, Protocol: g.Protocol, Version: g.Version, Attributes: g.AllAttributes()}
+	out.KeepsClient = g.ClientAddress == model.ClientAddressKept
 	if c := g.Check; !c.Off {
 		port, _ := strconv.Atoi(c.Port) // traffic-port is zero
 		out.Check = &agentpb.Balancer_Check{
@@ -106,6 +110,7 @@ func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone
 			out.Targets = append(out.Targets, &agentpb.Balancer_Target{
 				Id: balancing.Registration(t), Address: net.JoinHostPort(address, strconv.Itoa(t.Port)), Draining: !t.Drains.IsZero(),
 				Healthy: balancing.Of(a.r, t).State == balancing.Healthy, Far: !everywhere && in != "" && in != zone,
+				SeesClient: balancing.WhyNodeAddress(a.r, b, g, t) == "",
 			})
 		}
 	}

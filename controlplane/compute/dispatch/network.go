@@ -62,6 +62,9 @@ func (a *assigner) nat(id string) (there bool) {
 	a.put("nat/"+n.ID, &agentpb.Item{Value: &agentpb.Item_Nat{Nat: &agentpb.NATGateway{
 		Id: g.ID, Interface: i, Deleted: deleted, Endpoint: endpoint, Balancer: a.balancer(g, n.Zone), VpcEndpoint: g.Endpoint,
 	}}})
+	if box := a.items["nat/"+n.ID].GetNat(); g.ServiceBalancer != "" { // it does not serve the API
+		box.VpcEndpoint, box.ServiceLink = "", a.serviceLink(g)
+	}
 	return true
 }
 

@@ -14,6 +14,9 @@ func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
 	if b := store.LoadBalancers.Get(r, balancer); h != nil && b != nil && b.DualStack && !slices.Contains(h.Features, model.FeatureIPv6) {
 		return true
 	}
+	if h != nil && lacksNetworkFeatures(r, h, balancer) {
+		return true
+	}
 	if h == nil || slices.Contains(h.Features, model.FeatureBalancerRewrites) {
 		return false
 	}

@@ -16,6 +16,9 @@ func EndpointNodes(r store.Reader, endpoint string) []*model.NATGateway {
 // endpointHost returns the host for an endpoint's node, or "" if no host can run it. It prefers the subnet's zone, but
 // accepts any host in the region, because a small cloud has fewer hosts than zones. A node never leaves a working host.
 func endpointHost(r store.Reader, n *model.NATGateway) string {
+	if n.ServiceBalancer != "" {
+		return serviceHost(r, n)
+	}
 	suitable := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureVPCEndpoints)
 	}

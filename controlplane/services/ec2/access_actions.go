@@ -196,12 +196,22 @@ var access = map[string]string{
 	"CreateVpcEndpoint":                "+vpc-endpoint vpc route-table subnet security-group",
 	"ModifyVpcEndpoint":                "vpc-endpoint route-table subnet security-group",
 	"DeleteVpcEndpoints":               "vpc-endpoint",
-	"CreateFlowLogs":                   "+vpc-flow-log vpc subnet network-interface natgateway",
-	"DeleteFlowLogs":                   "vpc-flow-log",
-	"CreateNetworkInsightsPath":        "+network-insights-path instance internet-gateway network-interface vpc-peering-connection",
-	"DeleteNetworkInsightsPath":        "network-insights-path",
-	"StartNetworkInsightsAnalysis":     "+network-insights-analysis network-insights-path",
-	"DeleteNetworkInsightsAnalysis":    "network-insights-analysis",
+
+	// PrivateLink.
+	"CreateVpcEndpointServiceConfiguration":  "+vpc-endpoint-service",
+	"ModifyVpcEndpointServiceConfiguration":  "vpc-endpoint-service",
+	"DeleteVpcEndpointServiceConfigurations": "vpc-endpoint-service",
+	"DescribeVpcEndpointServicePermissions":  "vpc-endpoint-service",
+	"ModifyVpcEndpointServicePermissions":    "vpc-endpoint-service",
+	"AcceptVpcEndpointConnections":           "vpc-endpoint-service",
+	"RejectVpcEndpointConnections":           "vpc-endpoint-service",
+
+	"CreateFlowLogs":                "+vpc-flow-log vpc subnet network-interface natgateway",
+	"DeleteFlowLogs":                "vpc-flow-log",
+	"CreateNetworkInsightsPath":     "+network-insights-path instance internet-gateway network-interface vpc-peering-connection",
+	"DeleteNetworkInsightsPath":     "network-insights-path",
+	"StartNetworkInsightsAnalysis":  "+network-insights-analysis network-insights-path",
+	"DeleteNetworkInsightsAnalysis": "network-insights-analysis",
 
 	// Volumes and snapshots.
 	"CreateVolume":                         "+volume snapshot",

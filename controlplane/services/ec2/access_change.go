@@ -75,7 +75,7 @@ var attributeOf = map[string]string{
 	"AllocationId": "", "CapacityReservationId": "", "ExclusionId": "", "FleetId": "", "HostIds": "", "ImageId": "", "InstanceId": "",
 	"LaunchTemplateId": "", "LaunchTemplateName": "", "NetworkInterfaceId": "", "PrefixListId": "", "SnapshotId": "",
 	"SpotFleetRequestId": "", "SubnetId": "", "VolumeId": "", "VpcEndpointId": "", "VpcId": "", "VpcPeeringConnectionId": "",
-	"ModifySecurityGroupRules.GroupId": "",
+	"ModifySecurityGroupRules.GroupId": "", "ServiceId": "",
 }
 
 // attributeKeys sets ec2:Attribute to the name of each attribute that a request changes, and ec2:Attribute/NAME to its

@@ -54,6 +54,9 @@ func (r *accessOf) createdKeys(in wire.Input, k conditionKeys) {
 	case *gen.CreateVpcEndpointRequest:
 		k.set("VpceServiceName", ptr.Val(in.ServiceName))
 		k.set("VpceServiceOwner", vpc.EndpointServiceOwner)
+		if s := vpc.OfferedService(r.Call, ptr.Val(in.ServiceName)); s != nil {
+			k.set("VpceServiceOwner", s.Account)
+		}
 		k.set("VpceServiceRegion", ptr.Or(in.ServiceRegion, r.Region))
 	case *gen.CreateKeyPairRequest:
 		k.set("KeyPairName", ptr.Val(in.KeyName))

@@ -76,6 +76,7 @@ var taggables = []resource.Taggable{
 	resource.PlacementGroups.Taggable(),
 	resource.PrefixLists.Taggable(),
 	resource.VPCEndpoints.Taggable(),
+	resource.EndpointServices.Taggable(),
 	resource.Interfaces.Taggable(),
 	resource.RouteTables.Taggable(),
 	resource.SecurityGroups.Taggable(),

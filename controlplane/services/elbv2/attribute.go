@@ -67,8 +67,7 @@ const (
 	attrProtection = "deletion_protection.enabled"
 	attrCrossZone  = "load_balancing.cross_zone.enabled"
 	// attrPrivateLink stores a setting of SetSecurityGroups, which the actions on attributes neither show nor accept.
-	// It has no effect, because Mica has no PrivateLink.
-	attrPrivateLink = "private_link.enforce_inbound_rules"
+	attrPrivateLink = model.AttributePrivateLinkRules
 )
 
 // balancerAttributes are what load balancers can be set to, by their type.
@@ -143,7 +142,7 @@ var httpGroup = with(everyGroup, map[string]attribute{
 var flowGroup = with(everyGroup, map[string]attribute{
 	attrStickyType: fixed("source_ip"), "deregistration_delay.connection_termination.enabled": flag("false"),
 	"proxy_protocol_v2.enabled": flag("false"), attrTermination: setting(flag("true")), attrDraining: setting(number("0", 0, 360000)),
-	"preserve_client_ip.enabled": fixed("false"), // targets see the node's address
+	attrClientAddress: flag("false"), // a new group gets defaultClientAddress
 })
 
 // checkGroupAttributes refuses attributes that contradict each other.

@@ -260,6 +260,8 @@ func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.D
 		return nil, err
 	case b.Attributes[attrProtection] == "true":
 		return nil, apierr.New("OperationNotPermitted", "Load balancer '%s' cannot be deleted because deletion protection is enabled", b.ID)
+	case store.VPCEndpointServices.Has(c, "balancer", b.ID):
+		return nil, apierr.New("ResourceInUse", "Load balancer '%s' cannot be deleted because it belongs to a VPC endpoint service", b.ID)
 	}
 	for l := range store.Listeners.By(c, "balancer", b.ID) {
 		if err := removeListener(c.Tx, l); err != nil {

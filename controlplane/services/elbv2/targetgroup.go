@@ -30,8 +30,7 @@ func registerGroups(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, spec("ModifyTargetGroup", group, true), modifyTargetGroup)
 	wire.Handle(r, spec("DeleteTargetGroup", group, true), deleteTargetGroup)
 	wire.Handle(r, spec("DescribeTargetGroupAttributes", group, false), describeTargetGroupAttributes)
-	wire.Handle(r, partial(spec("ModifyTargetGroupAttributes", group, true),
-		"preserve_client_ip.enabled must be false"), modifyTargetGroupAttributes)
+	wire.Handle(r, spec("ModifyTargetGroupAttributes", group, true), modifyTargetGroupAttributes)
 }
 
 func isHTTP(protocol string) bool { return protocol == "HTTP" || protocol == "HTTPS" }
@@ -83,6 +82,7 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 	if n := store.TargetGroups.Count(c, "name", store.Key(c.Account, c.Region, "")); n >= maxGroups {
 		return nil, apierr.New("TooManyTargetGroups", "The account already has %d target groups, the maximum allowed", n)
 	}
+	g.ClientAddress = defaultClientAddress(c, g)
 	g.ID = c.ARN(service, "targetgroup/"+g.Name+"/"+digits())
 	return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, g)}}, store.TargetGroups.Put(c.Tx, g)
 }
@@ -296,7 +296,7 @@ func describeTargetGroupAttributes(c *action.Call, in *elb.DescribeTargetGroupAt
 }
 
 func toGroupAttributes(g *model.TargetGroup) []*elb.TargetGroupAttribute {
-	return toAttributes[elb.TargetGroupAttribute](groupAttributes(g), g.AllAttributes())
+	return toAttributes[elb.TargetGroupAttribute](groupAttributes(g), allGroupAttributes(g))
 }
 
 func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttributesInput) (*elb.ModifyTargetGroupAttributesOutput, error) {
@@ -304,11 +304,14 @@ func modifyTargetGroupAttributes(c *action.Call, in *elb.ModifyTargetGroupAttrib
 	if err != nil {
 		return nil, err
 	}
-	all, err := setAttributes(groupAttributes(g), "Target group", g.AllAttributes(), in.Attributes)
+	all, err := setAttributes(groupAttributes(g), "Target group", allGroupAttributes(g), in.Attributes)
 	if err != nil {
 		return nil, err
 	}
 	if err := checkGroupAttributes(all); err != nil {
+		return nil, err
+	}
+	if err := takeClientAddress(c, g, all); err != nil {
 		return nil, err
 	}
 	if g.Attributes, g.Settings, err = splitAttributes(c, balancing.BalancerOf(c, g.ID), groupAttributes(g), all, g.Settings); err != nil {

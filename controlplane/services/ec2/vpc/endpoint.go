@@ -19,11 +19,12 @@ func (a *API) registerEndpoints(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServices", Resource: endpoint}, a.describeVpcEndpointServices)
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpoints", Resource: endpoint}, a.describeVpcEndpoints)
 	wire.Handle(r, wire.Spec{Name: "CreateVpcEndpoint", Resource: endpoint, Mutates: true,
-		Partial: "for Mica's services; gateway endpoints for S3 and DynamoDB are only stored"}, a.createVpcEndpoint)
+		Partial: "for Mica's services and endpoint services; gateway endpoints for S3 and DynamoDB are only stored"}, a.createVpcEndpoint)
 	wire.Check(r, "CreateVpcEndpoint", checkCreateEndpoint)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpoint", Resource: endpoint, Mutates: true}, a.modifyVpcEndpoint)
 	wire.Check(r, "ModifyVpcEndpoint", checkModifyEndpoint)
 	wire.Handle(r, wire.Spec{Name: "DeleteVpcEndpoints", Resource: endpoint, Mutates: true}, a.deleteVpcEndpoints)
+	a.registerPrivateLink(r)
 }
 
 // fullAccess is shown as the policy of an endpoint that has none.
@@ -60,6 +61,10 @@ func endpointState(r store.Reader, e *model.VPCEndpoint) string {
 	switch {
 	case e.Deleting:
 		return "deleting"
+	case e.Acceptance == model.AcceptancePending:
+		return "pendingAcceptance"
+	case e.Acceptance == model.AcceptanceRejected:
+		return "rejected"
 	case slices.ContainsFunc(lifecycle.EndpointNodes(r, e.ID), func(n *model.NATGateway) bool { return n.State == model.NATPending }):
 		return "pending"
 	}

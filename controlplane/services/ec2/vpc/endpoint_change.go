@@ -80,7 +80,7 @@ func (a *API) createVpcEndpoint(c *action.Call, in *gen.CreateVpcEndpointRequest
 	if err := checkServiceRegion(c, ptr.Or(in.ServiceRegion, c.Region)); err != nil {
 		return nil, err
 	}
-	service, err := findEndpointService(c.Region, *in.ServiceName)
+	service, err := findEndpointService(c, *in.ServiceName)
 	if err != nil {
 		return nil, err
 	}
@@ -95,6 +95,11 @@ func (a *API) createVpcEndpoint(c *action.Call, in *gen.CreateVpcEndpointRequest
 		return nil, apierr.New("InvalidParameter", "The service %s has no gateway endpoints. Use the type Interface.", e.ServiceName())
 	case !gateway && !service.Interface:
 		return nil, apierr.New("InvalidParameter", "Mica does not have the service %s, so it accepts only a gateway endpoint for it.", e.ServiceName())
+	}
+	if e.IsPrivateLink() {
+		if err := requestConnection(c, e, in); err != nil {
+			return nil, err
+		}
 	}
 	if err := a.checkEndpointQuota(c, e); err != nil {
 		return nil, err
@@ -119,7 +124,7 @@ func (a *API) checkEndpointQuota(c *action.Call, e *model.VPCEndpoint) error {
 
 // checkPrivateDNS returns an error if an endpoint has private DNS, but cannot have its service's name in its VPC.
 func checkPrivateDNS(r store.Reader, e *model.VPCEndpoint) error {
-	if !e.PrivateDNS {
+	if !e.PrivateDNS || e.IsPrivateLink() { // see checkConnection
 		return nil
 	}
 	if e.Gateway {
@@ -202,6 +207,9 @@ func changeParts(e *model.VPCEndpoint, have, add, remove []string) ([]string, er
 
 // putEndpoint writes an endpoint, and makes its routes or its nodes match parts.
 func (a *API) putEndpoint(c *action.Call, e *model.VPCEndpoint, parts endpointParts) (err error) {
+	if err := checkConnection(e); err != nil {
+		return err
+	}
 	switch {
 	case e.Gateway && len(parts.subnets)+len(parts.groups)+len(parts.addresses) > 0:
 		return apierr.New("InvalidParameter", "A gateway endpoint cannot have subnets or security groups. Use the type Interface.")
@@ -210,7 +218,10 @@ func (a *API) putEndpoint(c *action.Call, e *model.VPCEndpoint, parts endpointPa
 	case len(parts.tables) > 0:
 		return apierr.New("InvalidParameter", "An interface endpoint cannot have route tables. Use the type Gateway.")
 	default:
-		if e.Groups, err = a.ResolveGroups(c, e.VPC, parts.groups, nil); err == nil {
+		if e.Groups, err = a.ResolveGroups(c, e.VPC, parts.groups, nil); err != nil {
+			return err
+		}
+		if err = store.VPCEndpoints.Put(c.Tx, e); err == nil { // the placement of its nodes reads the row
 			err = setEndpointNodes(c, e, parts)
 		}
 	}
@@ -336,6 +347,9 @@ func addEndpointNode(c *action.Call, e *model.VPCEndpoint, s *model.Subnet, at n
 	n := &model.NATGateway{
 		ID: ids.New(ids.EndpointNode), Owned: e.Owned, Endpoint: e.ID, VPC: e.VPC, Subnet: s.ID, Interface: eni.ID, PrivateIP: eni.PrivateIP,
 		State: model.NATPending, Created: c.Now(),
+	}
+	if err := linkNode(c, e, s.Zone, n); err != nil {
+		return err
 	}
 	return errors.Join(store.Interfaces.Put(c.Tx, &eni), store.EndpointNodes.Put(c.Tx, n), lifecycle.ReconcileNAT(c.Tx, n.ID))
 }

@@ -23,19 +23,22 @@ const (
 	typeGateway   = "Gateway"
 )
 
-// EndpointServiceOwner is the owner of all endpoint services, as EC2 names it.
+// EndpointServiceOwner is the owner of Mica's own endpoint services, as EC2 names it.
 const EndpointServiceOwner = "amazon"
 
 // findEndpointService returns the service with a name such as com.amazonaws.eu-west-1.ssm.
-func findEndpointService(region, name string) (model.EndpointService, error) {
+func findEndpointService(c *action.Call, name string) (model.EndpointService, error) {
+	if s := OfferedService(c, name); s != nil {
+		return model.EndpointServiceNamed(s.ID), nil
+	}
 	for _, s := range model.EndpointServices {
-		if s.ServiceName(region) == name {
+		if s.ServiceName(c.Region) == name {
 			return s, nil
 		}
 	}
 	return model.EndpointService{}, apierr.New("InvalidServiceName",
-		"The Vpc Endpoint Service '%s' does not exist: Mica has no service of this name in %s. "+
-			"DescribeVpcEndpointServices lists the available services.", apierr.Clip(name), region)
+		"The Vpc Endpoint Service '%s' does not exist: %s has no service of this name that you may use. "+
+			"DescribeVpcEndpointServices lists the available services.", apierr.Clip(name), c.Region)
 }
 
 func checkServiceRegion(c *action.Call, region string) error {
@@ -52,13 +55,19 @@ func serviceTypes(d *gen.ServiceDetail) []string {
 
 var endpointServiceFilters = wire.FilterTable[*gen.ServiceDetail]{
 	Fields: resource.Fields[*gen.ServiceDetail]{
-		"owner":                      resource.ConstantValue[*gen.ServiceDetail](EndpointServiceOwner),
+		"owner":                      func(d *gen.ServiceDetail) []string { return resource.StringValue(*d.Owner) },
 		"service-name":               func(d *gen.ServiceDetail) []string { return resource.StringValue(*d.ServiceName) },
 		"service-region":             func(d *gen.ServiceDetail) []string { return resource.StringValue(*d.ServiceRegion) },
 		"service-type":               serviceTypes,
 		"supported-ip-address-types": func(d *gen.ServiceDetail) []string { return d.SupportedIpAddressTypes },
 	},
-	Tags: func(*gen.ServiceDetail) map[string]string { return nil },
+	Tags: func(d *gen.ServiceDetail) map[string]string {
+		tags := map[string]string{}
+		for _, t := range d.Tags {
+			tags[*t.Key] = *t.Value
+		}
+		return tags
+	},
 }
 
 func (a *API) describeVpcEndpointServices(c *action.Call, in *gen.DescribeVpcEndpointServicesRequest) (*gen.DescribeVpcEndpointServicesResult, error) {
@@ -77,7 +86,7 @@ func (a *API) describeVpcEndpointServices(c *action.Call, in *gen.DescribeVpcEnd
 		}
 	}
 	for _, name := range in.ServiceNames {
-		if _, err := findEndpointService(c.Region, name); err != nil {
+		if _, err := findEndpointService(c, name); err != nil {
 			if publisher.HidesNotFound(c.Identity.Agent) { // Terraform would not say which service is missing
 				return nil, apierr.New("UnsupportedOperation", "This cloud does not support the endpoint service %s.", apierr.Clip(name))
 			}
@@ -88,6 +97,11 @@ func (a *API) describeVpcEndpointServices(c *action.Call, in *gen.DescribeVpcEnd
 	for _, s := range model.EndpointServices {
 		if len(in.ServiceNames) == 0 || slices.Contains(in.ServiceNames, s.ServiceName(c.Region)) {
 			all = append(all, a.toServiceDetail(c.Region, s))
+		}
+	}
+	for s := range store.VPCEndpointServices.List(c) {
+		if mayUseService(c, s) && (len(in.ServiceNames) == 0 || slices.Contains(in.ServiceNames, s.ServiceName())) {
+			all = append(all, a.toOfferedService(c, s))
 		}
 	}
 	name := func(d *gen.ServiceDetail) string { return *d.ServiceName }

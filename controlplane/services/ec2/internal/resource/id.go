@@ -55,6 +55,7 @@ var (
 	PlacementGroupKind      = IDKind{ids.PlacementGroup, "InvalidPlacementGroupId.Malformed", "InvalidPlacementGroup.Unknown", "Placement Group", false}
 	PrefixListKind          = IDKind{ids.PrefixList, "InvalidPrefixListId.Malformed", "InvalidPrefixListID.NotFound", "prefix list ID", false}
 	VPCEndpointKind         = IDKind{ids.VPCEndpoint, "InvalidVpcEndpointId.Malformed", "InvalidVpcEndpointId.NotFound", "Vpc Endpoint Id", false}
+	EndpointServiceKind     = IDKind{ids.EndpointService, "InvalidVpcEndpointServiceId.Malformed", "InvalidVpcEndpointServiceId.NotFound", "VpcEndpointService Id", false}
 	LaunchTemplateKind      = IDKind{ids.LaunchTemplate, "InvalidLaunchTemplateId.Malformed", "InvalidLaunchTemplateId.NotFound", "launch template ID", false}
 )
 

@@ -20,6 +20,7 @@ var (
 	DHCPOptions          = NewType("dhcp-options", DHCPOptionsKind, store.DHCPOptions)
 	DedicatedHosts       = NewType("dedicated-host", DedicatedHostKind, store.DedicatedHosts)
 	EgressOnlyGateways   = NewType("egress-only-internet-gateway", EgressOnlyKind, store.EgressOnlyGateways)
+	EndpointServices     = NewType("vpc-endpoint-service", EndpointServiceKind, store.VPCEndpointServices)
 	ElasticIPs           = NewType("elastic-ip", AddressKind, store.ElasticIPs)
 	Fleets               = NewType("fleet", FleetKind, store.Fleets)
 	FlowLogs             = NewType("vpc-flow-log", FlowLogKind, store.FlowLogs)

@@ -1,0 +1,39 @@
+package dispatch
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/balancing"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// forwarders returns the load balancer nodes of a VPC that send with their clients' addresses. Every host of the VPC gets
+// them, so a target can migrate to any host.
+func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
+	for b := range store.LoadBalancers.By(a.r, "vpc", vpc) {
+		if !balancing.Forwards(a.r, b) {
+			continue
+		}
+		for _, n := range lifecycle.Nodes(a.r, b.ID) {
+			out = append(out, &agentpb.Forwarder{Id: n.Interface, SubnetId: n.Subnet, PrivateIp: text(n.PrivateIP), Groups: b.Groups})
+		}
+	}
+	slices.SortFunc(out, func(x, y *agentpb.Forwarder) int { return cmp.Compare(x.Id, y.Id) })
+	return out
+}
+
+// serviceLink describes the link of a PrivateLink endpoint's node. It is empty unless the endpoint is accepted.
+func (a *assigner) serviceLink(n *model.NATGateway) *agentpb.ServiceLink {
+	e, node := store.VPCEndpoints.Get(a.r, n.Endpoint), lifecycle.ServiceNode(a.r, n)
+	b := store.LoadBalancers.Get(a.r, n.ServiceBalancer)
+	if node == nil || b == nil || e.Acceptance != model.AcceptanceAccepted {
+		return &agentpb.ServiceLink{}
+	}
+	return &agentpb.ServiceLink{
+		Node: node.Interface, Address: text(n.LinkAddress), Filtered: b.Attributes[model.AttributePrivateLinkRules] != "off",
+	}
+}

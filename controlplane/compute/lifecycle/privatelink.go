@@ -1,0 +1,97 @@
+package lifecycle
+
+import (
+	"encoding/binary"
+	"hash/fnv"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// ServiceNode returns the load balancer node that a node of a PrivateLink endpoint leads to, or nil if there is none. It is
+// the node in the same zone, unless the load balancer has left that zone.
+func ServiceNode(r store.Reader, n *model.NATGateway) *model.NATGateway {
+	e, subnet := store.VPCEndpoints.Get(r, n.Endpoint), store.Subnets.Get(r, n.Subnet)
+	s := store.VPCEndpointServices.First(r, "balancer", n.ServiceBalancer)
+	if e == nil || subnet == nil || s == nil || s.ID != e.Service {
+		return nil
+	}
+	var best *model.NATGateway
+	for _, node := range Nodes(r, n.ServiceBalancer) {
+		if in := store.Subnets.Get(r, node.Subnet); best == nil || in != nil && in.Zone == subnet.Zone {
+			best = node
+		}
+	}
+	return best
+}
+
+// serviceHost returns the host for a node of a PrivateLink endpoint. The link is a veth pair, so the node follows its
+// ServiceNode from host to host. A rejected endpoint does not run.
+func serviceHost(r store.Reader, n *model.NATGateway) string {
+	if e := store.VPCEndpoints.Get(r, n.Endpoint); e == nil || e.Acceptance == model.AcceptanceRejected {
+		return ""
+	}
+	if node := ServiceNode(r, n); node != nil {
+		if h := store.Hosts.Get(r, node.Host); h != nil && slices.Contains(h.Features, model.FeaturePrivateLink) {
+			return h.ID
+		}
+	}
+	return ""
+}
+
+// The last 16 bits of link addresses, which are in 169.254.0.0/16. The range leaves out the addresses of Mica's services and
+// next hops.
+const firstLink, linkCount = 256, 32512
+
+// LinkToService chooses the load balancer and the link address for an endpoint's node, which the caller then stores. It
+// reports false if none of the service's load balancers is in the zone.
+//
+// Both follow from the node's random ID. A new node is therefore unlikely to get the address of a deleted node, for which
+// the load balancer may still have connections.
+func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *model.NATGateway) bool {
+	inZone := slices.DeleteFunc(slices.Clone(s.Balancers), func(id string) bool {
+		b := store.LoadBalancers.Get(r, id)
+		return b == nil || !slices.ContainsFunc(b.Subnets, func(x model.BalancerSubnet) bool { return x.Zone == zone })
+	})
+	if len(inZone) == 0 {
+		return false
+	}
+	taken := map[netip.Addr]bool{}
+	for e := range store.VPCEndpoints.By(r, "service", s.ID) {
+		for other := range store.EndpointNodes.By(r, "endpoint", e.ID) {
+			taken[other.LinkAddress] = true
+		}
+	}
+	hash := fnv.New32a()
+	hash.Write([]byte(n.ID))
+	start := hash.Sum32() >> 1
+	n.ServiceBalancer = inZone[start%uint32(len(inZone))]
+	for k := range uint32(linkCount) {
+		link := binary.BigEndian.AppendUint16([]byte{169, 254}, uint16(firstLink+(start+k)%linkCount))
+		if n.LinkAddress = netip.AddrFrom4([4]byte(link)); !taken[n.LinkAddress] {
+			return true
+		}
+	}
+	return false // the limit on a service's endpoints prevents this
+}
+
+// lacksNetworkFeatures reports whether a host is too old for a load balancer that keeps client addresses or belongs to an
+// endpoint service.
+func lacksNetworkFeatures(r store.Reader, h *model.Host, balancer string) bool {
+	if !slices.Contains(h.Features, model.FeaturePrivateLink) && store.VPCEndpointServices.Has(r, "balancer", balancer) {
+		return true
+	}
+	if slices.Contains(h.Features, model.FeatureClientAddress) {
+		return false
+	}
+	for l := range store.Listeners.By(r, "balancer", balancer) {
+		for _, id := range model.GroupsOf(l.Actions) {
+			if g := store.TargetGroups.Get(r, id); g != nil && g.ClientAddress == model.ClientAddressKept {
+				return true
+			}
+		}
+	}
+	return false
+}
