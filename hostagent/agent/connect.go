@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/hostdev"
+	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -212,8 +213,11 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
 	addTopology(hello, c.Topology)
 	hello.Features = append(hello.Features, "cpu-model", "hosted-zones", "load")
+	if c.Kernel == nil || kernel.ReturnsReplies() {
+		hello.Features = append(hello.Features, "client-address")
+	}
 	if c.Kernel == nil || balancer.Installed() {
-		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites")
+		hello.Features = append(hello.Features, "load-balancer", "load-balancer-rewrites", "privatelink")
 	}
 	if c.Kernel == nil || c.Settings.CheckIPv6() == nil {
 		hello.Features = append(hello.Features, "ipv6")

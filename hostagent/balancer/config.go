@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -24,7 +25,7 @@ type configuration struct {
 	backends  []string
 	mitigated []string          // the backends with anomaly mitigation
 	servers   map[string]server // by "backend/name"
-	udp       map[uint16][]netip.AddrPort
+	spread    plan.Spread
 }
 
 // server is a target as HAProxy has it.
@@ -43,6 +44,7 @@ type writer struct {
 	*agentpb.Balancer
 	text   bytes.Buffer
 	digest hash.Hash
+	relays map[netip.Addr]netip.Addr // the target of each plan.RelayAddress
 }
 
 func (w *writer) line(format string, args ...any) {
@@ -85,7 +87,8 @@ func isHTTP(protocol string) bool { return strings.HasPrefix(protocol, "HTTP") }
 func backend(arn string) string { return "g" + path.Base(arn) }
 
 func configure(b *agentpb.Balancer, health findings) configuration {
-	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}, udp: map[uint16][]netip.AddrPort{}}}
+	w := &writer{Balancer: b, digest: sha256.New(), configuration: configuration{files: map[string][]byte{}, servers: map[string]server{}}}
+	w.spread.UDP, w.relays = map[uint16][]netip.AddrPort{}, map[netip.Addr]netip.Addr{}
 	idle := number(b.Attributes, "idle_timeout.timeout_seconds", 60)
 	if strings.Contains(b.Arn, ":loadbalancer/net/") {
 		idle = 350
@@ -110,6 +113,7 @@ defaults
 	for _, l := range b.Listeners {
 		if strings.HasSuffix(l.Protocol, "UDP") {
 			w.datagrams(l, health)
+			w.keepUDP(l)
 		}
 		if l.Protocol != "UDP" {
 			w.frontend(l)
@@ -167,7 +171,7 @@ func (w *writer) datagrams(l *agentpb.Balancer_Listener, health findings) {
 		}
 		for _, t := range serving(g, health) {
 			if to, err := netip.ParseAddrPort(t.Address); err == nil {
-				w.udp[uint16(l.Port)] = append(w.udp[uint16(l.Port)], to)
+				w.spread.UDP[uint16(l.Port)] = append(w.spread.UDP[uint16(l.Port)], to)
 			}
 		}
 	}
@@ -262,6 +266,7 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 	default:
 		w.line("  dynamic-cookie-key %s\n  cookie AWSALB insert indirect nocache dynamic maxidle %ds attr Max-Age=604800", name, number(g.Attributes, "stickiness.lb_cookie.duration_seconds", 86400))
 	}
+	w.relayRules(g)
 	w.line("  balance %s", cmp.Or(algorithm, "roundrobin"))
 	serves := serving(g, health)
 	for _, t := range g.Targets {
@@ -269,7 +274,7 @@ func (w *writer) backend(g *agentpb.Balancer_TargetGroup, health findings) {
 		if err != nil {
 			continue
 		}
-		s := server{line: to.String() + options, serves: slices.Contains(serves, t), cut: endsConnections(g) && health[t.Id].GetState() == unhealthy}
+		s := server{line: w.serverAddress(g, t, to) + options, serves: slices.Contains(serves, t), cut: endsConnections(g) && health[t.Id].GetState() == unhealthy}
 		s.cookie = isHTTP(g.Protocol) && g.Attributes["stickiness.enabled"] == "true"
 		w.servers[name+"/"+serverName(to)] = s
 		fmt.Fprintf(&w.text, "  server %s %s %s\n", serverName(to), s.line, map[bool]string{true: "enabled", false: "disabled"}[s.serves])

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"net/netip"
 	"os"
 	"path"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/systemd"
+	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -30,7 +30,7 @@ type Config struct {
 	Wanted func() *agentpb.Balancer
 	// InNamespace calls a function in the node's network namespace.
 	InNamespace func(func() error) error
-	SpreadUDP   func(targets map[uint16][]netip.AddrPort) error
+	Spread      func(plan.Spread) error // sets the kernel's rules for the targets
 	Report      func(*agentpb.NodeStatus)
 	Measured    func(*agentpb.Measurement)
 	WriteLog    func(folder string, lines []string) error
@@ -114,6 +114,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 		n.proxy.stop() // somebody deleted the namespace, and there is a new one
 	}
 	want := configure(b, health)
+	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
 	var err error
 	if n.proxy.master() == 0 {
 		n.traffic.restart()
@@ -126,7 +127,7 @@ func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) 
 	} else {
 		err = n.update(ctx, want)
 	}
-	return errors.Join(err, n.SpreadUDP(want.udp))
+	return errors.Join(err, spreadErr)
 }
 
 // update changes targets by commands, and all else by a reload. If HAProxy refuses a new description, targets still follow their health.

@@ -31,6 +31,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -86,9 +87,9 @@ func (s *site) start() {
 	done.Go(func() {
 		err := Run(ctx, Config{
 			Dir: s.dir, InNamespace: s.ns.Do, Log: slog.New(slog.NewTextHandler(s.Output(), nil)),
-			Wanted:    func() *agentpb.Balancer { last = s.wanted.Load(); return last },
-			Report:    func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
-			SpreadUDP: func(map[uint16][]netip.AddrPort) error { return nil },
+			Wanted: func() *agentpb.Balancer { last = s.wanted.Load(); return last },
+			Report: func(x *agentpb.NodeStatus) { s.status.Store(x); s.taken.Store(last) },
+			Spread: func(plan.Spread) error { return nil },
 			WriteLog: func(folder string, lines []string) error {
 				for _, line := range lines {
 					s.logged.Store(folder+" "+line, true)

@@ -22,7 +22,7 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 		ID: id, Dir: balancer.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log,
 		Wanted:      func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
 		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
-		SpreadUDP:   func(targets map[uint16][]netip.AddrPort) error { return n.kernel.SpreadUDP(ctx, eni, targets) },
+		Spread:      func(s plan.Spread) error { return n.kernel.Spread(ctx, eni, s) },
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:    n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {

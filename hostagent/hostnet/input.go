@@ -81,6 +81,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 				i.NAT, i.SourceDestCheck, i.Groups = true, false, nil
 			}
 			i.VPCEndpoint = item.GetNat().GetVpcEndpoint() != ""
+			in.serviceLink(v, item.GetNat())
 			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {
 				openToAll(v, &i)
 			}
@@ -122,6 +123,7 @@ func (r *reader) addr(what, s string) netip.Addr {
 
 func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 	out := &plan.VPC{ID: v.Id, InternetGateway: v.InternetGateway, DNS: v.DnsSupport, CIDRs6: r.prefixes(v.Id, v.Ipv6Cidrs)}
+	out.Forwarders = r.forwarders(v)
 	for _, c := range v.Cidrs {
 		out.CIDRs = append(out.CIDRs, r.prefix(v.Id, c))
 	}

@@ -123,7 +123,7 @@ func (k *Kernel) applyNATs(ctx context.Context, d plan.Desired) error {
 			errs = append(errs, fmt.Errorf("%s: %w", b.Name, err))
 		}
 	}
-	return errors.Join(errs...)
+	return errors.Join(append(errs, k.applyServiceLinks(d))...)
 }
 
 // applyNATBox has a NAT gateway's filters in force before it is tied to its VPC, if that is
@@ -146,6 +146,9 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 	}
 	err := netns.In(b.Name, func() error {
 		if err := k.applySysctls(b.Sysctls, b.Name); err != nil {
+			return err
+		}
+		if err := k.applyRelay(b); err != nil {
 			return err
 		}
 		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, k.state(b.Name).udp), nil)

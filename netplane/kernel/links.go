@@ -18,7 +18,7 @@ import (
 
 // ownLinks are the devices in a VPC's namespace that Mica makes there. Others (a
 // kernel may put tunl0 and the like into every namespace) are left alone.
-var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|up|dn)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
+var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
 // peerLink are the ends of peerings.
 var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)

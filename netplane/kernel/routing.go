@@ -72,7 +72,7 @@ func (k *Kernel) setRoute(r plan.Route, as *netlink.Route, namespace string) err
 
 // ours says that a route is none that the kernel makes with an address.
 func ours(r netlink.Route) bool {
-	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Table != unix.RT_TABLE_LOCAL
+	return isIP(r.Family) && r.Protocol != unix.RTPROT_KERNEL && r.Protocol != linkProtocol && r.Table != unix.RT_TABLE_LOCAL
 }
 
 func isIP(family int) bool { return family == unix.AF_INET || family == unix.AF_INET6 }
@@ -110,7 +110,8 @@ func (k *Kernel) applyPolicies(n plan.Namespace) error {
 	}
 	have := map[plan.RoutingRule]bool{}
 	for _, r := range list {
-		if !isIP(r.Family) || r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
+		if !isIP(r.Family) || r.Priority == linkPriority ||
+			r.Table == unix.RT_TABLE_LOCAL || r.Table == unix.RT_TABLE_MAIN || r.Table == unix.RT_TABLE_DEFAULT {
 			continue
 		}
 		p := plan.RoutingRule{Link: r.IifName, Table: r.Table}

@@ -16,7 +16,7 @@ import (
 
 // tableState is what is known of one namespace's rules without looking.
 type tableState struct {
-	udp []plan.Table // what SpreadUDP has added to the plan
+	udp []plan.Table // what Spread has added to the plan
 	// generation of nf_tables when the rules were last known to be the wanted ones.
 	generation uint32
 	wanted     bool // some are known

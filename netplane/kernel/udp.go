@@ -13,25 +13,25 @@ import (
 	"github.com/micacloud/mica/netplane/plan"
 )
 
-// SpreadUDP makes a load balancer's node forward datagrams to targets, by its port. Flows to others than those end.
+// Spread makes a load balancer's node translate the addresses of its targets. UDP flows to other targets end.
 // Targets follow health checks and not assignments, so they are no part of the plan.
-func (k *Kernel) SpreadUDP(ctx context.Context, eniID string, targets map[uint16][]netip.AddrPort) error {
+func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	at := slices.IndexFunc(k.desired.NATs, func(b plan.NATBox) bool { return b.ENI == eniID })
 	if at < 0 {
 		return fmt.Errorf("%s is not in this host's network plan", eniID)
 	}
-	b, want := k.desired.NATs[at], []plan.Table{plan.UDPTable(targets)}
+	b, want := k.desired.NATs[at], []plan.Table{spread.Table()}
 	s := k.state(b.Name)
-	if len(targets) == 0 && s.udp == nil || sameTables(s.udp, want) {
+	if spread.Empty() && s.udp == nil || sameTables(s.udp, want) {
 		return nil
 	}
 	return netns.In(b.Name, func() error {
 		if _, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, want), nil); err != nil {
 			return err
 		}
-		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, strayUDP(targets)); err != nil {
+		if _, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, strayUDP(spread.UDP)); err != nil {
 			return err
 		}
 		s.udp = want

@@ -19,6 +19,8 @@ type Flow struct {
 	NATSrc, NATDst netip.Addr
 	// Tracked says that all translations are known: the flow is one that passed before.
 	Tracked bool
+	// Via is the address of the Forwarder that opened the connection for Src, or invalid.
+	Via netip.Addr
 }
 
 // Verdict is what the security groups say of a flow, and why.
@@ -63,6 +65,9 @@ func (j judge) allows() Verdict {
 	v, f := j.v, j.flow
 	if j.isService() {
 		return yes("the destination is a service on the host")
+	}
+	if node, ok := j.forwarder(); ok {
+		return j.forwarded(node)
 	}
 	src, srcHere := j.byAddress(f.Src)
 	dst, dstHere := j.byAddress(f.Dst)
@@ -273,7 +278,7 @@ func (j judge) bound(r Rule, i Interface) bool {
 func (j judge) matches(r Rule, peer netip.Addr) bool {
 	f := j.flow
 	switch {
-	case r.Group != "" && !slices.Contains(j.members[r.Group], peer) && !containsAddr(j.delegated[r.Group], peer),
+	case r.Group != "" && !slices.Contains(j.members[r.Group], peer) && !containsAddr(j.delegated[r.Group], peer) && !j.forwardedBy(r.Group, peer),
 		r.PrefixList != "" && !containsAddr(j.v.prefixes(r.PrefixList), peer),
 		r.CIDR.IsValid() && !r.CIDR.Contains(peer):
 		return false

@@ -28,6 +28,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		Tables:  []Table{n.filterTable(), n.rawTable(), n.natTable()},
 		Bridge:  n.bridgeTables(),
 	}
+	n.buildForwarders()
 	if n.vpc.LogFlows {
 		n.out.Tables[0] = logRejects(n.out.Tables[0])
 		n.out.Sysctls = append(n.out.Sysctls, Sysctl{Path: "net/netfilter/nf_conntrack_acct", Value: "1"})

@@ -26,6 +26,10 @@ type NATBox struct {
 	Route   Route
 	Router  Neighbour
 	IPv6    []netip.Addr // see Network
+	// Relays says that the box is a Forwarder's. RelayRange is local in it, and a connection from that range leaves with its
+	// original destination as the source, unless the nat table has translated the source.
+	Relays bool
+	Ends   []LinkEnd // of service links
 }
 
 // NATName is the namespace of a NAT gateway or an instance connect endpoint.

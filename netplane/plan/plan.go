@@ -114,6 +114,7 @@ func Build(h Host) (Desired, error) {
 		d.Warnings = append(d.Warnings, n.warnings...)
 	}
 	d.Peers = peerLinks(h, d.Namespaces)
+	finishNodes(&d)
 	for _, m := range members {
 		h.Members = append(h.Members, m.Host)
 	}

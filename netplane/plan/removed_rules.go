@@ -151,7 +151,7 @@ func (p *Past) matches(j judge, l LapsedRule, peer netip.Addr) bool {
 	r := l.Rule
 	_, known := j.members[r.Group]
 	if r.Group != "" && !known || r.PrefixList != "" && !slices.ContainsFunc(j.v.PrefixLists, func(o PrefixList) bool { return o.ID == r.PrefixList }) {
-		if !containsAddr(l.Peers, peer) {
+		if !containsAddr(l.Peers, peer) && !j.forwardedBy(r.Group, peer) {
 			return false
 		}
 		r.Group, r.PrefixList = "", ""

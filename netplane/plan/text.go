@@ -76,6 +76,7 @@ func (x NATBox) write(b *strings.Builder) {
 	writeTables(b, "iptables", x.Tables)
 	n := x.Network()
 	writeLinks(b, []Link{x.Link}, n.Addresses, n.Routes, n.Neighbours)
+	x.writeNode(b)
 }
 
 func (g *Guard6) write(b *strings.Builder) {

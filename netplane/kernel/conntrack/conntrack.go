@@ -50,6 +50,7 @@ type Entry struct {
 	status         uint32
 	seconds        uint32 // until it is forgotten
 	tcpState       uint8
+	mark           uint32
 	counted        bool // the namespace kept counters when it began
 	sent, answered Count
 }
@@ -92,6 +93,7 @@ func (e Entry) Forwarded() plan.Flow {
 	f := plan.Flow{
 		Protocol: int(o.Protocol), Src: o.Src.Addr(), Dst: e.Reply.Src.Addr(),
 		DstPort: int(o.Dst.Port()), ICMPType: int(o.ICMPType), ICMPCode: int(o.ICMPCode),
+		Via: plan.ForwarderOfMark(e.mark),
 	}
 	if o.Dst.Addr() != f.Dst {
 		f.NATDst = o.Dst.Addr()
@@ -144,6 +146,8 @@ func parse(m []byte) (e Entry, ok bool) {
 			e.id = value
 		case nl.CTA_STATUS:
 			e.status = uint32(number(value))
+		case nl.CTA_MARK:
+			e.mark = uint32(number(value))
 		case nl.CTA_TIMEOUT:
 			e.seconds = uint32(number(value))
 		case nl.CTA_PROTOINFO:

@@ -25,6 +25,7 @@ type Carried struct {
 	State     uint8          `json:"state,omitempty"` // TCP's, as the kernel counts them
 	Status    uint32         `json:"status"`          // answered, assured
 	Seconds   uint32         `json:"seconds"`         // until it is forgotten
+	Mark      uint32         `json:"mark,omitempty"`  // of the load balancer node that gets the replies
 }
 
 // Attributes and flags of linux/netfilter/nfnetlink_conntrack.h and nf_conntrack_common.h.
@@ -68,7 +69,7 @@ func Import(of []netip.Addr, flows []Carried, delegated ...netip.Prefix) error {
 func (e Entry) Carried() (c Carried, ok bool) {
 	c = Carried{
 		Protocol: e.Orig.Protocol, From: e.Orig.Src, To: e.Orig.Dst, ReplyFrom: e.Reply.Src, ReplyTo: e.Reply.Dst,
-		State: e.tcpState, Status: e.status, Seconds: e.seconds,
+		State: e.tcpState, Status: e.status, Seconds: e.seconds, Mark: e.mark,
 	}
 	return c, c.valid()
 }
@@ -113,6 +114,9 @@ func (c *Carried) request() *nl.NetlinkRequest {
 	}
 	req.AddData(nl.NewRtAttr(nl.CTA_STATUS, be32(c.Status&(statusSeenReply|statusAssured)|statusConfirmed)))
 	req.AddData(nl.NewRtAttr(nl.CTA_TIMEOUT, be32(max(c.Seconds, 1))))
+	if c.Mark != 0 {
+		req.AddData(nl.NewRtAttr(nl.CTA_MARK, be32(c.Mark)))
+	}
 	if c.Protocol == unix.IPPROTO_TCP {
 		info := nl.NewRtAttr(nl.CTA_PROTOINFO|unix.NLA_F_NESTED, nil)
 		tcp := info.AddRtAttr(nl.CTA_PROTOINFO_TCP|unix.NLA_F_NESTED, nil)

@@ -1,0 +1,52 @@
+package balancer
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// keepsClient reports whether a group's targets are to see their clients' addresses.
+func (w *writer) keepsClient(g *agentpb.Balancer_TargetGroup) bool {
+	node, _ := netip.ParseAddr(w.PrivateIp)
+	return g.KeepsClient && node.Is4()
+}
+
+// relayRules make a connection's destination the address that its target is to see as the source (see plan.RelayAddress). That is
+// the node's own address for clients that came over IPv6 or PrivateLink.
+func (w *writer) relayRules(g *agentpb.Balancer_TargetGroup) {
+	if w.keepsClient(g) {
+		w.line(`  tcp-request content set-var(txn.source) ipv4(%[1]s)
+  tcp-request content set-var(txn.source) src if { dst %[1]s }
+  tcp-request content set-dst var(txn.source)`, w.PrivateIp)
+	}
+}
+
+// serverAddress returns how HAProxy connects to a target, and notes the rules that the kernel needs for that.
+func (w *writer) serverAddress(g *agentpb.Balancer_TargetGroup, t *agentpb.Balancer_Target, to netip.AddrPort) string {
+	ip := to.Addr()
+	if !w.keepsClient(g) || !ip.Is4() {
+		return to.String()
+	}
+	relay := plan.RelayAddress(ip)
+	switch owner, taken := w.relays[relay]; {
+	case !taken:
+		w.relays[relay], w.spread.Relayed = ip, append(w.spread.Relayed, ip)
+		if t.SeesClient {
+			w.spread.SeeClient = append(w.spread.SeeClient, ip)
+		}
+	case owner != ip: // two public addresses that differ only in their first four bits
+		return to.String()
+	}
+	return fmt.Sprintf("0.0.0.0:%d source %s", to.Port(), relay) // 0.0.0.0 is the connection's destination
+}
+
+// keepUDP notes a UDP listener whose group keeps the client's address.
+func (w *writer) keepUDP(l *agentpb.Balancer_Listener) {
+	if slices.ContainsFunc(w.Groups, func(g *agentpb.Balancer_TargetGroup) bool { return g.Arn == defaultGroup(l) && w.keepsClient(g) }) {
+		w.spread.KeptUDP = append(w.spread.KeptUDP, uint16(l.Port))
+	}
+}

@@ -1,0 +1,20 @@
+package hostnet
+
+import (
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func (r *reader) forwarders(v *agentpb.VPC) (out []plan.Forwarder) {
+	for _, f := range v.Forwarders {
+		out = append(out, plan.Forwarder{ID: f.Id, SubnetID: f.SubnetId, PrivateIP: r.addr(f.Id, f.PrivateIp), Groups: f.Groups})
+	}
+	return out
+}
+
+// serviceLink adds the link of a PrivateLink endpoint's node to its VPC. A node without a link accepts no connections.
+func (r *reader) serviceLink(v *plan.VPC, node *agentpb.NATGateway) {
+	if l, eni := node.GetServiceLink(), node.GetInterface().GetId(); l.GetNode() != "" {
+		v.ServiceLinks = append(v.ServiceLinks, plan.ServiceLink{Endpoint: eni, Node: l.Node, Address: r.addr(eni, l.Address), Filtered: l.Filtered})
+	}
+}

@@ -1,0 +1,431 @@
+package kernel_test
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/netip"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/balancer"
+	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// balancedSite has a network load balancer's node, with the real HAProxy, in a public subnet on host 0. Its targets are in a
+// private subnet without routes. A TCP and UDP listener on port 80 and a TLS listener on port 443 lead to the far target, on
+// host 1, and port 81 leads to the near target.
+type balancedSite struct {
+	*site
+	t        *testing.T
+	runDir   string
+	stopNode func()
+}
+
+// The interfaces and groups of a balancedSite. An interface's number is the last byte of its address.
+const (
+	theNode, nearClient, farClient, nearTarget, farTarget, neighbour = 5, 10, 11, 20, 21, 22
+	ofNode, ofTargets, ofClients                                     = 0, 1, 2
+	nodeIP, farTargetIP                                              = "10.7.0.5", "10.7.1.21"
+)
+
+func newBalancedSite(t *testing.T) *balancedSite {
+	testkit.Long(t, testkit.GroupNetwork)
+	testkit.NeedProgram(t, "haproxy")
+	s := &balancedSite{site: newSite(t), t: t, runDir: t.TempDir()}
+	out := []plan.Rule{allowAll()}
+	s.vpcs = []plan.VPC{{
+		ID: vpcID(7), CIDRs: []netip.Prefix{prefix("10.7.0.0/16")}, InternetGateway: true,
+		Subnets: []plan.Subnet{
+			{ID: subnetID(0x70), CIDR: prefix("10.7.0.0/24"), VNI: 7000, Routes: []plan.SubnetRoute{plan.ToInternet()}},
+			{ID: subnetID(0x71), CIDR: prefix("10.7.1.0/24"), VNI: 7001},
+		},
+		Groups: []plan.Group{
+			{ID: sgID(ofNode), Ingress: out, Egress: out},
+			{ID: sgID(ofTargets), Ingress: []plan.Rule{{ID: "sgr-node", Protocol: plan.ProtocolAll, Group: sgID(ofNode)}}, Egress: out},
+			{ID: sgID(ofClients), Egress: out},
+		},
+		Forwarders: []plan.Forwarder{{ID: eniID(theNode), SubnetID: subnetID(0x70), PrivateIP: addr(nodeIP), Groups: []string{sgID(ofNode)}}},
+	}}
+	node := s.add(0, 0, theNode, 0, ofNode)
+	node.Connect, node.Balancer, node.PublicIP = true, true, s.public(1)
+	s.add(0, 0, nearClient, 0, ofClients)
+	s.add(0, 1, farClient, 0, ofClients)
+	s.add(0, 0, nearTarget, 1, ofTargets)
+	s.add(0, 1, farTarget, 1, ofTargets)
+	s.add(0, 1, neighbour, 1, ofClients)
+	return s
+}
+
+// add puts an interface into a VPC and on a host.
+func (s *balancedSite) add(vpc, host, n, subnet, group int) *plan.Interface {
+	v := &s.vpcs[vpc]
+	s.at[eniID(n)] = host
+	v.Interfaces = append(v.Interfaces, plan.Interface{
+		ID: eniID(n), SubnetID: v.Subnets[subnet].ID, MAC: mac(n), PrivateIP: addr(fmt.Sprintf("10.7.%d.%d", subnet, n%100)),
+		Groups: []string{sgID(group)}, SourceDestCheck: true,
+	})
+	return &v.Interfaces[len(v.Interfaces)-1]
+}
+
+func (s *balancedSite) guest(n int) *guest { return s.guests[eniID(n)] }
+
+// start creates the guests, and runs the node.
+func (s *balancedSite) start() {
+	s.apply()
+	for _, v := range s.vpcs {
+		for _, i := range v.Interfaces {
+			if !i.Boxed() {
+				w := s.hosts[s.at[i.ID]]
+				w.onHost(func() { s.guests[i.ID] = w.addGuest(v.ID, i) })
+				s.guests[i.ID].in(func() { must(s.t, run("ip", "link", "set", "eth0", "mtu", "1450")) })
+				s.guests[i.ID].tellPeers()
+			}
+		}
+	}
+	s.t.Cleanup(func() {
+		s.stopNode()
+		must(s.t, balancer.Sweep(s.runDir, func(string) bool { return false }))
+	})
+	s.runNode(true)
+}
+
+// runNode does the agent's part for the node, until stopNode.
+func (s *balancedSite) runNode(farSeesClient bool) {
+	b := &agentpb.Balancer{Arn: "arn:aws:elasticloadbalancing:::loadbalancer/net/test/1", PrivateIp: nodeIP}
+	for name, address := range map[string]string{"far": farTargetIP, "near": "10.7.1.20"} {
+		b.Groups = append(b.Groups, &agentpb.Balancer_TargetGroup{Arn: name, Protocol: "TCP_UDP", KeepsClient: true,
+			Targets: []*agentpb.Balancer_Target{{Id: name, Address: address + ":7", SeesClient: name == "near" || farSeesClient}}})
+	}
+	to := func(group string) []*agentpb.Balancer_Route {
+		return []*agentpb.Balancer_Route{{Forward: []*agentpb.Balancer_Share{{Group: group}}}}
+	}
+	b.Listeners = []*agentpb.Balancer_Listener{
+		{Protocol: "TCP_UDP", Port: 80, Routes: to("far")}, {Protocol: "TCP_UDP", Port: 81, Routes: to("near")},
+		{Protocol: "TLS", Port: 443, Routes: to("far"), Certificates: [][]byte{testkit.Certificate(s.t, "web.test")}},
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var done sync.WaitGroup
+	s.stopNode = func() { cancel(); done.Wait() }
+	k, eni, reports := s.hosts[0].k, eniID(theNode), make(chan string, 100)
+	done.Go(func() {
+		reports <- fmt.Sprint(balancer.Run(ctx, balancer.Config{
+			Dir: balancer.Dir(s.runDir, eni), Log: slog.New(slog.DiscardHandler), Wanted: func() *agentpb.Balancer { return b },
+			InNamespace: func(fn func() error) error { return k.AtEndpoint(eni, fn) },
+			Spread:      func(spread plan.Spread) error { return k.Spread(ctx, eni, spread) },
+			Report:      func(status *agentpb.NodeStatus) { reports <- status.Failure }, Measured: func(*agentpb.Measurement) {},
+		}))
+	})
+	if failure := <-reports; failure != "" {
+		s.t.Fatal(failure)
+	}
+}
+
+// tellPeers answers each line or datagram on port 7 with the address that it came from, followed by the line.
+func (g *guest) tellPeers() {
+	var l net.Listener
+	var u net.PacketConn
+	g.in(func() {
+		var err error
+		l, err = net.Listen("tcp4", ":7")
+		must(g.w.t, err)
+		u, err = net.ListenPacket("udp4", ":7")
+		must(g.w.t, err)
+	})
+	g.w.t.Cleanup(func() { l.Close(); u.Close() })
+	host := func(a net.Addr) netip.Addr { return netip.MustParseAddrPort(a.String()).Addr() }
+	go func() {
+		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
+			context.AfterFunc(g.w.t.Context(), func() { c.Close() })
+			go func() {
+				lines := bufio.NewReader(c)
+				for line, err := lines.ReadString('\n'); err == nil; line, err = lines.ReadString('\n') {
+					fmt.Fprint(c, host(c.RemoteAddr()), " ", line)
+				}
+			}()
+		}
+	}()
+	go func() {
+		buf := make([]byte, 1<<16)
+		for n, from, err := u.ReadFrom(buf); err == nil; n, from, err = u.ReadFrom(buf) {
+			_, _ = u.WriteTo(fmt.Appendf(nil, "%s %s", host(from), buf[:n]), from)
+		}
+	}()
+}
+
+// patient is how long an answer that should come may take, and brief how long one that should not come is awaited.
+const patient, brief = 20 * time.Second, time.Second
+
+// open connects from a guest with the protocol tcp, udp or tls. It returns nil if that fails.
+func (s *balancedSite) open(g *guest, protocol, to string, wait time.Duration) (c net.Conn) {
+	g.in(func() { c, _ = net.DialTimeout(strings.Replace(protocol, "tls", "tcp", 1)+"4", to, wait) })
+	if c == nil {
+		return nil
+	}
+	s.t.Cleanup(func() { c.Close() })
+	if protocol == "tls" {
+		return tls.Client(c, &tls.Config{InsecureSkipVerify: true})
+	}
+	return c
+}
+
+// seenAs returns the address that a connection's target sees, or "" without an answer. The line needs several packets.
+func seenAs(c net.Conn, wait time.Duration) string {
+	if c == nil {
+		return ""
+	}
+	_ = c.SetDeadline(time.Now().Add(wait))
+	sent := fmt.Sprintln(time.Now().UnixNano(), strings.Repeat("x", 3000))
+	if _, err := io.WriteString(c, sent); err != nil {
+		return ""
+	}
+	for lines := bufio.NewReaderSize(c, 1<<16); ; {
+		line, err := lines.ReadString('\n')
+		if address, echo, _ := strings.Cut(line, " "); err != nil || echo == sent {
+			return address
+		}
+	}
+}
+
+// expect checks the address that the target of new TCP and UDP connections sees. "" means that they must fail.
+func (s *balancedSite) expect(what string, from *guest, to, want string) {
+	s.t.Helper()
+	for _, protocol := range []string{"tcp", "udp"} {
+		s.expectOn(what+", "+protocol, s.open(from, protocol, to, waitFor(want)), want)
+	}
+}
+
+func (s *balancedSite) expectOn(what string, c net.Conn, want string) {
+	s.t.Helper()
+	if got := seenAs(c, waitFor(want)); got != want {
+		s.t.Errorf("%s: the target sees %q, want %q", what, got, want)
+	}
+}
+
+func waitFor(want string) time.Duration {
+	if want == "" {
+		return brief
+	}
+	return patient
+}
+
+func (s *balancedSite) publicPort(port int) string { return fmt.Sprint(s.public(1), ":", port) }
+
+func TestTargetsSeeTheClientsAddress(t *testing.T) {
+	s := newBalancedSite(t)
+	s.start()
+	s.expect("from outside to another host", s.outside, s.publicPort(80), outsideIP)
+	s.expect("from outside to the node's host", s.outside, s.publicPort(81), outsideIP)
+	s.expectOn("TLS from outside", s.open(s.outside, "tls", s.publicPort(443), patient), outsideIP)
+	for _, n := range []int{nearClient, farClient, neighbour} {
+		g := s.guest(n)
+		s.expect(g.name+" to the far target", g, nodeIP+":80", g.iface.PrivateIP.String())
+		s.expect(g.name+" to the near target", g, nodeIP+":81", g.iface.PrivateIP.String())
+	}
+	s.expect("a target that calls itself", s.guest(farTarget), nodeIP+":80", nodeIP)
+	s.expect("past the load balancer", s.guest(neighbour), farTargetIP+":7", "")
+
+	s.stopNode()
+	s.runNode(false)
+	s.expect("a target on an older host", s.outside, s.publicPort(80), nodeIP)
+}
+
+func TestRulesApplyToTheClientsAddress(t *testing.T) {
+	s := newBalancedSite(t)
+	s.start()
+	v := &s.vpcs[0]
+	change := func(fn func()) {
+		v.Groups, v.Subnets = slices.Clone(v.Groups), slices.Clone(v.Subnets) // the hosts keep the old ones
+		fn()
+		s.apply()
+	}
+	outside, inside := s.open(s.outside, "tcp", s.publicPort(80), patient), s.open(s.guest(neighbour), "tcp", nodeIP+":80", patient)
+	s.expectOn("before the change", outside, outsideIP)
+	s.expectOn("before the change", inside, "10.7.1.22")
+	change(func() { v.Groups[ofClients].Ingress = []plan.Rule{tcp(22, everywhere)} })
+	s.expectOn("after an unrelated change", inside, "10.7.1.22")
+
+	onlyOutside := []plan.Rule{{ID: "sgr-outside", Protocol: plan.ProtocolAll, CIDR: prefix(outsideIP + "/32")}}
+	change(func() { v.Groups[ofTargets].Ingress = onlyOutside })
+	s.expectOn("a connection that the new rule allows", outside, outsideIP)
+	s.expectOn("a connection that it does not allow", inside, "")
+	s.expect("a client that the rule names", s.outside, s.publicPort(81), outsideIP)
+	s.expect("another client", s.guest(nearClient), nodeIP+":81", "")
+
+	change(func() { v.Groups[ofNode].Egress = nil })
+	s.expectOn("an open connection without the node's egress rule", outside, "")
+	s.expect("without the node's egress rule", s.outside, s.publicPort(80), "")
+
+	all := []plan.ACLEntry{{Allow: true, Protocol: plan.ProtocolAll, CIDR: everywhere}}
+	deny := func(a string) []plan.ACLEntry {
+		return append([]plan.ACLEntry{{Protocol: plan.ProtocolAll, CIDR: prefix(a + "/32")}}, all...)
+	}
+	for _, tt := range []struct {
+		what, want      string
+		ingress, egress []plan.ACLEntry
+	}{
+		{"an ACL that denies the client", "", deny(outsideIP), all},
+		{"an ACL that denies the reply", "", all, deny(outsideIP)},
+		{"an ACL that denies the node's own address", outsideIP, deny(nodeIP), deny(nodeIP)},
+	} {
+		change(func() {
+			v.ACLs = []plan.ACL{{ID: "acl-00000071", Ingress: tt.ingress, Egress: tt.egress}}
+			v.Groups[ofNode].Egress, v.Subnets[1].ACL = []plan.Rule{allowAll()}, v.ACLs[0].ID
+		})
+		s.expect(tt.what+", far", s.outside, s.publicPort(80), tt.want)
+		s.expect(tt.what+", near", s.outside, s.publicPort(81), tt.want)
+	}
+}
+
+// A client must not send to the target directly on the connection that the node opened for it.
+func TestAClientCannotUseTheNodesConnection(t *testing.T) {
+	s := newBalancedSite(t)
+	s.start()
+	target, client := s.guest(farTarget), s.guest(neighbour)
+	s.expect("through the node", client, nodeIP+":80", "10.7.1.22")
+	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{target.iface.PrivateIP})
+	must(t, err)
+	received := func() (text string) {
+		target.in(func() { text = udpReceived(t) })
+		return text
+	}
+	before, tried := received(), false
+	for _, f := range flows {
+		if f.Protocol != plan.ProtocolUDP {
+			continue
+		}
+		client.in(func() {
+			c, err := net.DialUDP("udp4", net.UDPAddrFromAddrPort(f.From), net.UDPAddrFromAddrPort(f.To))
+			must(t, err)
+			defer c.Close()
+			tried = seenAs(c, brief) == ""
+		})
+	}
+	if after := received(); !tried || after != before {
+		t.Errorf("the target had received %s datagrams, and has now received %s; flows: %v", before, after, flows)
+	}
+}
+
+// udpReceived returns how many datagrams the calling thread's namespace has delivered.
+func udpReceived(t *testing.T) string {
+	text, err := os.ReadFile("/proc/thread-self/net/snmp")
+	must(t, err)
+	return strings.Fields(string(text[strings.LastIndex(string(text), "\nUdp: "):]))[1]
+}
+
+func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
+	s := newBalancedSite(t)
+	s.start()
+	conns := []net.Conn{s.open(s.outside, "tcp", s.publicPort(81), patient), s.open(s.outside, "udp", s.publicPort(81), patient)}
+	check := func(when string) {
+		t.Helper()
+		for _, c := range conns {
+			s.expectOn(when+", open "+c.LocalAddr().Network(), c, outsideIP)
+		}
+		s.expect(when+", new", s.outside, s.publicPort(81), outsideIP)
+	}
+	check("at first")
+	s.stopNode()
+	check("without an agent")
+	for _, w := range s.hosts {
+		w.again()
+		w.onHost(w.apply)
+	}
+	s.runNode(true)
+	check("after a restart")
+
+	g, from, to := s.guest(nearTarget), s.hosts[0], s.hosts[1]
+	of := []netip.Addr{g.iface.PrivateIP}
+	flows, err := from.k.Flows(t.Context(), g.vpc, of)
+	must(t, err)
+	// Deleting the veth pair removes the guest's address, but not its sockets.
+	g.in(func() { must(t, run("ip", "link", "del", "eth0")) })
+	s.at[g.iface.ID] = 1
+	s.apply()
+	must(t, to.k.Carry(t.Context(), g.vpc, of, flows))
+	tap := plan.TapName(to.host.Prefix, g.iface.ID)
+	to.onHost(func() {
+		must(t, run("ip", "link", "add", tap, "type", "veth", "peer", "name", "eth0", "address", g.iface.MAC.String(), "mtu", "1450", "netns", g.name))
+		must(t, to.k.MoveTap(t.Context(), tap, g.vpc))
+	})
+	g.in(func() {
+		must(t, run("ip", "link", "set", "eth0", "up"))
+		g.setAddress(g.iface.PrivateIP)
+	})
+	testkit.Wait(t, patient, "the new tap's carrier", func() bool { return seenAs(conns[0], brief) != "" })
+	check("after the target's migration")
+}
+
+// Two consumers have the CIDR block of the service's VPC, and clients with the same address, which is also the node's.
+func TestPrivateLink(t *testing.T) {
+	s := newBalancedSite(t)
+	const endpointIP, open = "10.7.0.50", 10
+	for n := 1; n <= 2; n++ {
+		s.vpcs = append(s.vpcs, plan.VPC{
+			ID: vpcID(7 + n), CIDRs: s.vpcs[0].CIDRs, Subnets: []plan.Subnet{{ID: subnetID(0x70 + 16*n), CIDR: prefix("10.7.0.0/24"), VNI: 7000 + 16*n}},
+			Groups: []plan.Group{
+				{ID: sgID(open + n), Ingress: []plan.Rule{allowAll()}, Egress: []plan.Rule{allowAll()}},
+				{ID: sgID(2*open + n), Ingress: []plan.Rule{{ID: "sgr-clients", Protocol: plan.ProtocolAll, CIDR: prefix("10.7.0.0/27")}}},
+			},
+			ServiceLinks: []plan.ServiceLink{{Endpoint: eniID(100*n + 50), Node: eniID(theNode), Address: addr(fmt.Sprint("169.254.1.", n)), Filtered: true}},
+		})
+		s.add(n, 0, 100*n+50, 0, 2*open+n).Connect = true
+		s.add(n, 1, 100*n+nearClient, 0, open+n)
+		s.add(n, 0, 100*n+theNode, 0, open+n)
+	}
+	s.add(1, 1, 140, 0, open+1)
+	s.start()
+	first, second := s.guest(100+nearClient), s.guest(200+nearClient)
+	for _, g := range []*guest{first, second, s.guest(100 + theNode)} {
+		s.expect(g.name, g, endpointIP+":80", nodeIP)
+	}
+	s.expectOn("TLS", s.open(first, "tls", endpointIP+":443", patient), nodeIP)
+	s.expect("a client of the service's VPC", s.guest(nearClient), nodeIP+":80", "10.7.0.10")
+	s.expect("a client that the endpoint's group does not admit", s.guest(140), endpointIP+":80", "")
+	s.expect("a port without a listener", first, endpointIP+":7", "")
+	s.expect("the target's own address", first, farTargetIP+":7", "")
+
+	// Even a routing rule in the node's namespace does not get a connection into the consumer's VPC.
+	must(t, s.hosts[0].k.AtEndpoint(eniID(theNode), func() error {
+		if err := run("ip", "rule", "add", "pref", "10", "dport", "7", "to", "10.7.0.10", "lookup", "257"); err != nil {
+			return err
+		}
+		if c, err := net.DialTimeout("tcp4", "10.7.0.10:7", brief); err == nil {
+			c.Close()
+			t.Error("the service reached a consumer")
+		}
+		return run("ip", "rule", "del", "pref", "10")
+	}))
+
+	kept, ended := s.open(second, "tcp", endpointIP+":80", patient), s.open(first, "tcp", endpointIP+":80", patient)
+	s.expectOn("before the rejection", ended, nodeIP)
+	s.vpcs[0].Groups = slices.Clone(s.vpcs[0].Groups)
+	s.vpcs[0].Groups[ofNode].Ingress = []plan.Rule{{ID: "sgr-one", Protocol: plan.ProtocolAll, CIDR: prefix("10.7.0.10/32")}}
+	s.apply()
+	s.expect("a client that the load balancer's group admits", first, endpointIP+":80", nodeIP)
+	s.expect("a client that it does not admit", s.guest(100+theNode), endpointIP+":80", "")
+	s.vpcs[1].ServiceLinks[0].Filtered = false
+	s.apply()
+	s.expect("the same without enforcement", s.guest(100+theNode), endpointIP+":80", nodeIP)
+
+	s.vpcs[1].ServiceLinks = nil
+	s.apply()
+	s.expectOn("an open connection of a rejected endpoint", ended, "")
+	s.expect("a rejected endpoint", first, endpointIP+":80", "")
+	s.stopNode()
+	s.hosts[0].again()
+	s.hosts[0].onHost(s.hosts[0].apply)
+	s.runNode(true)
+	s.expectOn("the other consumer, after a restart", kept, nodeIP)
+	s.expect("the other consumer", second, endpointIP+":81", nodeIP)
+}

@@ -1,0 +1,84 @@
+package kernel
+
+import (
+	"net/netip"
+	"os/exec"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/google/nftables"
+	"github.com/google/nftables/expr"
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// applyRelay prepares the calling thread's box for plan.RelayAddress. A box that stops relaying keeps the address and the
+// rule, which have no effect without HAProxy's connections.
+func (k *Kernel) applyRelay(b plan.NATBox) error {
+	if !b.Relays {
+		return nil
+	}
+	lo, err := netlink.LinkByName("lo")
+	if err != nil {
+		return err
+	}
+	// On the loopback device, an address makes its whole prefix local.
+	own := plan.Address{Link: "lo", Prefix: netip.PrefixFrom(plan.RelayRange.Addr().Next(), plan.RelayRange.Bits())}
+	if err := k.applyAddresses(lo, plan.Namespace{Name: b.Name, Addresses: []plan.Address{own}}); err != nil {
+		return err
+	}
+	if err := k.applyLink(lo, nil, 0, b.Name); err != nil {
+		return err
+	}
+	conn, err := nftables.New()
+	if err != nil {
+		return err
+	}
+	table := &nftables.Table{Family: nftables.TableFamilyIPv4, Name: "relay"}
+	chain := &nftables.Chain{
+		Table: table, Name: "source", Type: nftables.ChainTypeNAT, Hooknum: nftables.ChainHookPostrouting,
+		Priority: nftables.ChainPriorityRef(*nftables.ChainPriorityNATSource + 10), // after iptables, which makes the exceptions
+	}
+	chains, err := conn.ListChainsOfTableFamily(table.Family)
+	if err != nil || slices.ContainsFunc(chains, func(c *nftables.Chain) bool { return c.Table.Name == table.Name }) {
+		return err // the chain is created in one transaction with its rule
+	}
+	conn.AddTable(table)
+	conn.AddChain(chain)
+	conn.AddRule(&nftables.Rule{Table: table, Chain: chain, Exprs: relayRule()})
+	return k.do("add the relay rule"+in(b.Name), conn.Flush)
+}
+
+// ReturnsReplies reports whether the kernel has what the rules of a plan.Forwarder need, by trying them in a new namespace.
+var ReturnsReplies = sync.OnceValue(func() bool {
+	return netns.OnThread(func() error {
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		for _, command := range []string{
+			"iptables -t mangle -A PREROUTING -m connmark --mark 1 -j TEE --gateway 169.254.0.1",
+			"ebtables -t nat -A POSTROUTING --mark 1 -j snat --to-src 0e:00:00:00:00:01",
+		} {
+			args := strings.Fields(command)
+			if err := exec.Command(args[0], args[1:]...).Run(); err != nil {
+				return err
+			}
+		}
+		return nil
+	}) == nil
+})
+
+// relayRule is "ip saddr 240.0.0.0/4 snat to ct original ip daddr", which iptables cannot express.
+func relayRule() []expr.Any {
+	const sourceOffset = 12 // in the IPv4 header
+	return []expr.Any{
+		&expr.Payload{DestRegister: 1, Base: expr.PayloadBaseNetworkHeader, Offset: sourceOffset, Len: 4},
+		&expr.Cmp{Op: expr.CmpOpGte, Register: 1, Data: plan.RelayRange.Addr().AsSlice()},
+		&expr.Ct{Register: 1, Key: expr.CtKeyDST},
+		&expr.NAT{Type: expr.NATTypeSourceNAT, Family: unix.NFPROTO_IPV4, RegAddrMin: 1},
+	}
+}

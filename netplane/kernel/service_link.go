@@ -1,0 +1,162 @@
+package kernel
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/kernel/netns"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// The routing rules and routes of service links have their own priority and protocol, so that applyRouting leaves them alone.
+const (
+	linkPriority = 900
+	linkProtocol = 207
+)
+
+// applyServiceLinks connects the boxes of endpoints and load balancers once the filters of both are in force, and removes
+// all other links.
+func (k *Kernel) applyServiceLinks(d plan.Desired) error {
+	ready := map[string]bool{}
+	for _, b := range d.NATs {
+		ready[b.Name] = k.nats[b.ENI]
+	}
+	var errs []error
+	for _, step := range []func(plan.NATBox) error{
+		k.removeLinkEnds,
+		func(b plan.NATBox) error { return k.createLinks(b, ready) },
+		k.configureLinkEnds,
+	} {
+		for _, b := range d.NATs {
+			if !ready[b.Name] {
+				continue
+			}
+			if err := netns.In(b.Name, func() error { return step(b) }); err != nil {
+				errs = append(errs, fmt.Errorf("%s: %w", b.Name, err))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// removeLinkEnds deletes the links and routing rules of the calling thread's box that the plan does not have.
+func (k *Kernel) removeLinkEnds(b plan.NATBox) error {
+	links, err := nlmsg.Retry(netlink.LinkList)
+	if err != nil {
+		return err
+	}
+	for _, link := range links {
+		name := link.Attrs().Name
+		at := slices.IndexFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Name == name })
+		if !strings.HasPrefix(name, plan.LinkPattern) || at >= 0 && peerIn(b.Ends[at].Peer, name, link.Attrs().Index) {
+			continue
+		}
+		err := k.do("delete link "+name+in(b.Name), func() error { return netlink.LinkDel(link) })
+		if err != nil && !errors.Is(err, unix.ENODEV) {
+			return err
+		}
+	}
+	rules, err := linkRules()
+	if err != nil {
+		return err
+	}
+	for _, r := range rules {
+		if slices.ContainsFunc(b.Ends, func(e plan.LinkEnd) bool { return e.Mark == r.Table }) {
+			continue
+		}
+		if err := k.do(fmt.Sprintf("delete rule fwmark %#x%s", r.Mark, in(b.Name)), func() error { return netlink.RuleDel(&r) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func linkRules() ([]netlink.Rule, error) {
+	rules, err := nlmsg.Retry(func() ([]netlink.Rule, error) { return netlink.RuleList(netlink.FAMILY_V4) })
+	return slices.DeleteFunc(rules, func(r netlink.Rule) bool { return r.Priority != linkPriority }), err
+}
+
+// createLinks creates the missing links of the calling thread's box.
+func (k *Kernel) createLinks(b plan.NATBox, ready map[string]bool) error {
+	for _, e := range b.Ends {
+		if _, err := netlink.LinkByName(e.Name); err == nil || !ready[e.Peer] {
+			continue
+		}
+		peer, err := netns.Open(e.Peer)
+		if err != nil {
+			return err
+		}
+		err = k.do("create link "+e.Name+in(b.Name)+" to "+e.Peer, func() error {
+			return netlink.LinkAdd(&netlink.Veth{
+				LinkAttrs: netlink.LinkAttrs{Name: e.Name, HardwareAddr: e.MAC, MTU: b.MTU, TxQLen: -1},
+				PeerName:  e.Name, PeerHardwareAddr: e.PeerMAC, PeerNamespace: netlink.NsFd(peer.Fd()),
+			})
+		})
+		peer.Close()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// configureLinkEnds gives the links of the calling thread's box their addresses, routes and routing rules.
+func (k *Kernel) configureLinkEnds(b plan.NATBox) error {
+	if len(b.Ends) == 0 {
+		return nil
+	}
+	rules, err := linkRules()
+	if err != nil {
+		return err
+	}
+	for _, e := range b.Ends {
+		link, err := netlink.LinkByName(e.Name)
+		if err != nil {
+			continue // the other box is not ready
+		}
+		if err := k.configureLinkEnd(b, e, link); err != nil {
+			return err
+		}
+		if slices.ContainsFunc(rules, func(r netlink.Rule) bool { return r.Table == e.Mark }) {
+			continue
+		}
+		r := netlink.NewRule()
+		r.Family, r.Mark, r.Table, r.Priority = netlink.FAMILY_V4, uint32(e.Mark), e.Mark, linkPriority
+		if err := k.do(fmt.Sprintf("add rule fwmark %#x%s", e.Mark, in(b.Name)), func() error { return netlink.RuleAdd(r) }); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (k *Kernel) configureLinkEnd(b plan.NATBox, e plan.LinkEnd, link netlink.Link) error {
+	n := plan.Namespace{Name: b.Name}
+	if e.Address.IsValid() {
+		n.Addresses = []plan.Address{{Link: e.Name, Prefix: netip.PrefixFrom(e.Address, 32)}}
+	}
+	if err := k.applyAddresses(link, n); err != nil {
+		return err
+	}
+	if err := k.applyLink(link, e.MAC, b.MTU, b.Name); err != nil {
+		return err
+	}
+	if err := k.applyNeighbours(link, []plan.Neighbour{e.Neighbour()}, b.Name); err != nil {
+		return err
+	}
+	route := kernelRoute(e.Route(), link)
+	route.Protocol = linkProtocol
+	have, err := nlmsg.Retry(func() ([]netlink.Route, error) {
+		return netlink.RouteListFiltered(netlink.FAMILY_V4, route, netlink.RT_FILTER_TABLE|netlink.RT_FILTER_OIF)
+	})
+	if err != nil || len(have) > 0 {
+		return err
+	}
+	return k.setRoute(e.Route(), route, b.Name)
+}

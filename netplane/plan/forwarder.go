@@ -1,0 +1,233 @@
+package plan
+
+import (
+	"encoding/binary"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+)
+
+// A Forwarder opens connections from its clients' addresses. The hosts of the node and of the target put the node's mark on
+// such a connection. The mark tells the filter whose groups apply, and where replies go (ADR 206).
+
+const (
+	chainFromNode  = "from-node" // raw: a client's address may come from a tunnel even if the client is on this host
+	chainMark      = "mark-new"  // mangle: marks the connections that a forwarder opens
+	chainForwarded = "forwarded" // mangle: dispatch by connection mark
+	chainReturned  = "returned"  // filter: the ACLs for replies on their way to a forwarder
+)
+
+// mark is the node's address as a number, so it is unique in the VPC and the same on all hosts.
+func (f Forwarder) mark() uint32 { return binary.BigEndian.Uint32(f.PrivateIP.AsSlice()) }
+
+// ForwarderOfMark returns the address of the Forwarder that a connection mark stands for. It is invalid for the mark 0.
+func ForwarderOfMark(mark uint32) netip.Addr {
+	if mark == 0 {
+		return netip.Addr{}
+	}
+	return netip.AddrFrom4([4]byte(binary.BigEndian.AppendUint32(nil, mark)))
+}
+
+// marked matches the packets of the node's connections, in both directions.
+func (f Forwarder) marked() string { return fmt.Sprintf("-m connmark --mark %#x", f.mark()) }
+
+// carrier is the source MAC of what the node forwards through a tunnel. A guest cannot send from it.
+func (f Forwarder) carrier() net.HardwareAddr {
+	return append(net.HardwareAddr{0x0e, 0}, f.PrivateIP.AsSlice()...)
+}
+
+// buildForwarders adds the rules of the VPC's forwarders to its IPv4 tables.
+func (n *nsBuilder) buildForwarders() {
+	var all []Forwarder
+	for _, f := range n.vpc.Forwarders {
+		if s, _ := n.vpc.subnet(f.SubnetID); isID(f.ID) && s.CIDR.Contains(f.PrivateIP) {
+			all = append(all, f)
+		} else {
+			n.warn("load balancer node %q is skipped: its ID, subnet or address is invalid", f.ID)
+		}
+	}
+	if n.out.VPC.Forwarders = all; len(all) == 0 {
+		return
+	}
+	n.out.Tables = append(n.out.Tables, Table{Name: "mangle", Chains: []Chain{
+		{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{
+			"-m conntrack --ctstate NEW -j " + chainMark,
+			"-m connmark ! --mark 0x0 -j " + chainForwarded,
+		}},
+		{Name: chainMark}, {Name: chainForwarded},
+	}})
+	if n.tunnelled() {
+		raw := tableNamed(n.out.Tables, "raw")
+		raw.prepend("PREROUTING", "-m physdev --physdev-in vx-+ -m set --match-set local src -j "+chainFromNode)
+		raw.add(chainFromNode)
+	}
+	for _, f := range all {
+		if at := slices.IndexFunc(n.vpc.Interfaces, func(i Interface) bool { return i.ID == f.ID && i.Balancer }); at >= 0 {
+			n.localForwarder(f, n.vpc.Interfaces[at])
+		} else {
+			n.remoteForwarder(f)
+		}
+		n.admitByGroup(f)
+	}
+	n.returnedACLs()
+}
+
+// localForwarder lets a node on this host send from any address, within the egress rules of its groups, and receive the replies.
+func (n *nsBuilder) localForwarder(f Forwarder, i Interface) {
+	filter, raw, mangle := tableNamed(n.out.Tables, "filter"), tableNamed(n.out.Tables, "raw"), tableNamed(n.out.Tables, "mangle")
+	from := "-m physdev --physdev-in " + n.tap(i)
+	guest := raw.chain(chainGuest)
+	pairCheck := slices.IndexFunc(guest.Rules, func(r string) bool { return strings.HasPrefix(r, "-i br-") })
+	guest.Rules = slices.Insert(guest.Rules, pairCheck, from+" -j ACCEPT")
+	mangle.add(chainMark, fmt.Sprintf("! -s %s/32 %s %s", f.PrivateIP, from, f.setMark()))
+	for _, g := range n.knownGroups(i) {
+		filter.add(chainTransit, fmt.Sprintf("%s %s -j %s-out", from, f.marked(), g))
+	}
+	filter.add(chainTransit, fmt.Sprintf("%s %s -j DROP", from, f.marked()))
+	if n.tunnelled() {
+		mangle.add(f.chain(), fmt.Sprintf("%s -j MARK --set-xmark %#x/0xffffffff", from, f.mark()))
+		nat, tunnel := tableNamed(n.out.Bridge, "nat"), fmt.Sprintf("-p IPv4 -o vx-+ --mark %#x", f.mark())
+		nat.add("POSTROUTING",
+			fmt.Sprintf("%s -j snat --to-src %s --snat-target CONTINUE", tunnel, f.carrier()),
+			tunnel+" -j mark --mark-set 0x0 --mark-target ACCEPT") // the host's own routing rules must not see the mark
+
+		// Replies from other hosts are for addresses that are not the node's.
+		notLocal := fmt.Sprintf("-m physdev --physdev-in %s -m set ! --match-set local dst -j DROP", TunnelName(f.SubnetID))
+		pre := raw.chain("PREROUTING")
+		pre.Rules = slices.DeleteFunc(pre.Rules, func(r string) bool { return r == notLocal })
+		filter.prepend(chainBridged, fmt.Sprintf("-m physdev --physdev-out %s %s -j RETURN", n.tap(i), f.marked()))
+		if s, _ := n.vpc.subnet(f.SubnetID); filter.chain(chainACL) != nil { // they have the router's MAC even within the subnet
+			filter.prepend(chainACL, fmt.Sprintf("-s %s %s -m conntrack --ctdir REPLY -j RETURN", s.CIDR.Masked(), f.marked()))
+		}
+	}
+	n.returnReplies(f, from)
+}
+
+// remoteForwarder recognizes the packets of a node on another host by its carrier.
+func (n *nsBuilder) remoteForwarder(f Forwarder) {
+	if !n.tunnelled() {
+		return
+	}
+	filter, from := tableNamed(n.out.Tables, "filter"), "-m physdev --physdev-in vx-+ -m mac --mac-source "+f.carrier().String()
+	tableNamed(n.out.Tables, "raw").add(chainFromNode, from+" -j ACCEPT")
+	tableNamed(n.out.Tables, "mangle").add(chainMark, from+" "+f.setMark())
+	for _, s := range n.vpc.Subnets {
+		if a, ok := n.vpc.acl(s); ok && s.ID != f.SubnetID { // routed elsewhere, but without the router's MAC
+			filter.prepend(chainACL, fmt.Sprintf("-o %s %s -j %s-in", BridgeName(s.ID), from, a.ID))
+		}
+	}
+	n.returnReplies(f, from)
+}
+
+func (f Forwarder) setMark() string {
+	return fmt.Sprintf("-m connmark --mark 0x0 -j CONNMARK --set-xmark %#x/0xffffffff", f.mark())
+}
+
+func (f Forwarder) chain() string { return "node-" + tail(f.ID, 17) }
+
+// returnReplies sends a target's replies to the node, and keeps others from using the node's connections. TEE does the former,
+// because a routing rule would miss a reply to a client in the target's subnet, which is bridged.
+func (n *nsBuilder) returnReplies(f Forwarder, fromNode string) {
+	mangle, fromTap := tableNamed(n.out.Tables, "mangle"), fmt.Sprintf("-m physdev --physdev-in %s+", n.tapPattern())
+	mangle.add(chainForwarded, f.marked()+" -j "+f.chain())
+	mangle.add(f.chain(),
+		fromNode+" -j RETURN",
+		"-m conntrack --ctdir ORIGINAL -j DROP",
+		fmt.Sprintf("%s -j TEE --gateway %s", fromTap, f.PrivateIP),
+		fromTap+" -j DROP")
+}
+
+// admitByGroup lets the ingress rules that name one of the node's groups match its connections.
+func (n *nsBuilder) admitByGroup(f Forwarder) {
+	filter := tableNamed(n.out.Tables, "filter")
+	for _, g := range n.vpc.Groups {
+		var rules []string
+		for _, r := range g.Ingress {
+			if r.check() != nil || r.Group == "" || !slices.Contains(f.Groups, r.Group) {
+				continue
+			}
+			r.Group, r.CIDR = "", netip.PrefixFrom(netip.IPv4Unspecified(), 0)
+			if match, err := r.match(true); err == nil {
+				rules = append(rules, match+f.marked()+" -j ACCEPT")
+			}
+		}
+		if c := filter.chain(g.ID + "-in"); c != nil {
+			slices.Sort(rules)
+			c.Rules = append(c.Rules, slices.Compact(rules)...)
+		}
+	}
+}
+
+// returnedACLs checks the replies that TEE sends. They cross OUTPUT instead of FORWARD, and only they are untracked there.
+func (n *nsBuilder) returnedACLs() {
+	var within, crossing []string
+	for _, s := range n.vpc.Subnets {
+		if a, ok := n.vpc.acl(s); ok {
+			cidr, br := s.CIDR.Masked(), BridgeName(s.ID)
+			within = append(within, fmt.Sprintf("-s %s -o %s -j RETURN", cidr, br))
+			crossing = append(crossing, fmt.Sprintf("-s %s -j %s-out", cidr, a.ID), fmt.Sprintf("-o %s -j %s-in", br, a.ID))
+		}
+	}
+	if filter := tableNamed(n.out.Tables, "filter"); within != nil {
+		filter.add(chainReturned, append(within, crossing...)...)
+		filter.add("OUTPUT", "-m conntrack --ctstate UNTRACKED -j "+chainReturned)
+	}
+}
+
+// tableNamed returns the first table with a name, or nil.
+func tableNamed(tables []Table, name string) *Table {
+	if i := slices.IndexFunc(tables, func(t Table) bool { return t.Name == name }); i >= 0 {
+		return &tables[i]
+	}
+	return nil
+}
+
+// chain returns the chain with a name, or nil. The pointer is valid until a chain is added.
+func (t *Table) chain(name string) *Chain {
+	if i := slices.IndexFunc(t.Chains, func(c Chain) bool { return c.Name == name }); i >= 0 {
+		return &t.Chains[i]
+	}
+	return nil
+}
+
+// add appends rules to a chain, which it creates if necessary.
+func (t *Table) add(chain string, rules ...string) {
+	if c := t.chain(chain); c != nil {
+		c.Rules = append(c.Rules, rules...)
+	} else {
+		t.Chains = append(t.Chains, Chain{Name: chain, Rules: rules})
+	}
+}
+
+// prepend inserts a rule at the beginning of a chain that exists.
+func (t *Table) prepend(chain, rule string) {
+	c := t.chain(chain)
+	c.Rules = slices.Insert(c.Rules, 0, rule)
+}
+
+// forwarder returns the node that opened the flow for a client.
+func (j judge) forwarder() (Forwarder, bool) {
+	if i := slices.IndexFunc(j.v.Forwarders, func(f Forwarder) bool { return f.PrivateIP == j.flow.Via }); i >= 0 {
+		return j.v.Forwarders[i], true
+	}
+	return Forwarder{}, false
+}
+
+// forwarded judges a forwarder's flow by the node's egress rules and the target's ingress rules.
+func (j judge) forwarded(f Forwarder) Verdict {
+	if node, here := j.byAddress(f.PrivateIP); here && j.anyRule(node, j.flow.Dst, false) == "" {
+		return no("no egress rule of %s allows it", node.ID)
+	}
+	if dst, here := j.byAddress(j.flow.Dst); here || !j.remote(j.flow.Dst) {
+		return j.ingress(dst, here)
+	}
+	return yes("the destination's host checks ingress")
+}
+
+// forwardedBy reports whether peer is the client of a flow that a node in the group forwards.
+func (j judge) forwardedBy(group string, peer netip.Addr) bool {
+	f, ok := j.forwarder()
+	return ok && peer == j.flow.Src && slices.Contains(f.Groups, group)
+}

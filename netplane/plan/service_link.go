@@ -1,0 +1,141 @@
+package plan
+
+import (
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+)
+
+// A ServiceLink is a veth pair between two boxes. The endpoint's box translates the destination to the link's address. The
+// source stays the consumer's, which may also exist in the service's VPC or at another consumer. So the load balancer tells
+// connections apart by the link's address, and routes replies by a connection mark (ADR 207).
+
+// LinkPattern is how the names of both ends of a ServiceLink begin.
+const LinkPattern = "pl-"
+
+// overlapSource replaces a consumer's address that is also the node's, because the node would take it for its own.
+var overlapSource = netip.MustParseAddr("169.254.0.4")
+
+// LinkEnd is a box's end of a ServiceLink.
+type LinkEnd struct {
+	Name         string // the same at both ends
+	Peer         string // the namespace of the other end
+	MAC, PeerMAC net.HardwareAddr
+	Address      netip.Addr // of the load balancer's end; invalid at the endpoint's end
+	// Mark is the packet mark that routes a packet into the link, and the number of the routing table that does so.
+	Mark int
+}
+
+// Route returns the route in the table Mark.
+func (e LinkEnd) Route() Route {
+	return Route{To: netip.PrefixFrom(netip.IPv4Unspecified(), 0), Via: peerHop, Link: e.Name, Table: e.Mark}
+}
+
+// Neighbour returns the entry of the route's next hop.
+func (e LinkEnd) Neighbour() Neighbour { return Neighbour{Link: e.Name, IP: peerHop, MAC: e.PeerMAC} }
+
+// linkService adds a link to its two boxes. It does nothing while one of them is on another host.
+func linkService(d *Desired, consumer Namespace, l ServiceLink, boxes map[string]*NATBox) error {
+	endpoint, node := boxes[l.Endpoint], boxes[l.Node]
+	if endpoint == nil || node == nil || endpoint.VPC != consumer.Name {
+		return nil
+	}
+	provider := d.Namespaces[slices.IndexFunc(d.Namespaces, func(n Namespace) bool { return n.Name == node.VPC })].VPC
+	balancer := provider.Interfaces[slices.IndexFunc(provider.Interfaces, func(i Interface) bool { return i.ID == l.Node })]
+	if !linkLocal.Contains(l.Address) || l.Address.As4()[2] == 0 || !balancer.Balancer || len(endpoint.Ends) > 0 {
+		return fmt.Errorf("its address %v or its node %s is invalid", l.Address, l.Node)
+	}
+	name, mark := LinkPattern+tail(l.Endpoint, 11), int(l.Address.As4()[2])<<8|int(l.Address.As4()[3])
+	if slices.ContainsFunc(node.Ends, func(e LinkEnd) bool { return e.Mark == mark || e.Name == name }) {
+		return fmt.Errorf("%s has another link with the same name or address", l.Node)
+	}
+	near, far := derivedMAC(l.Endpoint, "endpoint"), derivedMAC(l.Endpoint, "service")
+	endpoint.Ends = []LinkEnd{{Name: name, Peer: node.Name, MAC: near, PeerMAC: far, Mark: mark}}
+	admitted := []string{"-j ACCEPT"}
+	if l.Filtered {
+		admitted = provider.admitted(balancer)
+	}
+	endpoint.Tables = endpointTables(endpoint.Ends[0], l.Address, balancer.PrivateIP, admitted)
+
+	if len(node.Ends) == 0 {
+		restore := "-m conntrack --ctdir REPLY -j CONNMARK --restore-mark --nfmask 0xffffffff --ctmask 0xffffffff"
+		node.Tables = append(node.Tables, Table{Name: "mangle", Chains: []Chain{
+			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{restore}},
+			{Name: "OUTPUT", Policy: "ACCEPT", Rules: []string{restore}},
+		}})
+		// A guest of the service's VPC must not reach a link's address.
+		tableNamed(node.Tables, "filter").add("INPUT", fmt.Sprintf("-d %s -i eth0 -j DROP", linkLocal))
+	}
+	node.Ends = append(node.Ends, LinkEnd{Name: name, Peer: endpoint.Name, MAC: far, PeerMAC: near, Address: l.Address, Mark: mark})
+	tableNamed(node.Tables, "mangle").add("PREROUTING", fmt.Sprintf("-i %s -j CONNMARK --set-xmark %#x/0xffffffff", name, mark))
+	return nil
+}
+
+// endpointTables let connections begin only in the consumer's VPC, which has checked the endpoint's security groups.
+func endpointTables(end LinkEnd, service, node netip.Addr, admitted []string) []Table {
+	const chainService = "service"
+	return []Table{
+		{Name: "filter", Chains: []Chain{
+			{Name: "INPUT", Policy: "DROP"},
+			{Name: "FORWARD", Policy: "DROP", Rules: []string{
+				"-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT",
+				fmt.Sprintf("-i eth0 -o %s -m conntrack --ctstate DNAT -j %s", end.Name, chainService),
+			}},
+			{Name: "OUTPUT", Policy: "ACCEPT"},
+			{Name: chainService, Rules: admitted},
+		}},
+		{Name: "mangle", Chains: []Chain{
+			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{fmt.Sprintf("-i eth0 -j MARK --set-xmark %#x/0xffffffff", end.Mark)}},
+		}},
+		{Name: "nat", Chains: []Chain{
+			{Name: "PREROUTING", Policy: "ACCEPT", Rules: []string{
+				fmt.Sprintf("-i eth0 -p tcp -j DNAT --to-destination %s", service),
+				fmt.Sprintf("-i eth0 -p udp -j DNAT --to-destination %s", service),
+			}},
+			{Name: "INPUT", Policy: "ACCEPT"},
+			{Name: "OUTPUT", Policy: "ACCEPT"},
+			{Name: "POSTROUTING", Policy: "ACCEPT", Rules: []string{
+				fmt.Sprintf("-s %s/32 -o %s -j SNAT --to-source %s", node, end.Name, overlapSource),
+			}},
+		}},
+	}
+}
+
+// admitted returns the ingress rules of an interface for clients in other VPCs. A rule that names a group matches none of them.
+func (v VPC) admitted(i Interface) []string {
+	var out []string
+	for _, g := range v.Groups {
+		if !slices.Contains(i.Groups, g.ID) {
+			continue
+		}
+		for _, r := range g.Ingress {
+			if r.check() != nil {
+				continue
+			}
+			for _, from := range append([]netip.Prefix{r.CIDR}, v.prefixes(r.PrefixList)...) {
+				r.CIDR, r.Group, r.PrefixList = from, "", ""
+				if match, err := r.match(true); err == nil && from.Addr().Is4() {
+					out = append(out, match+"-j ACCEPT")
+				}
+			}
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// writeNode prints what only the boxes of load balancers and PrivateLink endpoints have.
+func (x NATBox) writeNode(b *strings.Builder) {
+	if x.Relays {
+		fmt.Fprintf(b, "  relays from %s\n", RelayRange)
+	}
+	for _, e := range x.Ends {
+		fmt.Fprintf(b, "  link %s mac %s to %s mark %#x", e.Name, e.MAC, e.Peer, e.Mark)
+		if e.Address.IsValid() {
+			fmt.Fprintf(b, " address %s", e.Address)
+		}
+		b.WriteByte('\n')
+	}
+}
