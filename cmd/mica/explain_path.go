@@ -62,25 +62,21 @@ func explainPathCommand() *cobra.Command {
 // printPath prints a walk: a line a hop, and under it the command that shows the same on
 // the host.
 func printPath(w io.Writer, p *adminapi.Path, prefix string) {
-	verdict := "reachable"
-	if !p.Result.Found {
-		verdict = "not reachable"
-	}
 	to := p.Query.Destination
 	if to == "" {
 		to = p.Query.Header.Destination.String()
 	}
-	fmt.Fprintf(w, "%s -> %s, %s: %s\n", p.Query.Source, to, p.Query.Header.Protocol, verdict)
+	fmt.Fprintf(w, "%s -> %s, %s: %s\n", p.Query.Source, to, p.Query.Header.Protocol, pathVerdict(p))
 	if o := p.Result.Obstacles; len(o) == 1 && o[0].Code == "NO_PATH" && (p.Query.IPv6 || p.Query.Header.Destination.Is6()) {
 		fmt.Fprintln(w, "\nBlocked: NO_PATH\n  the source or the destination has no IPv6 address")
 		return
 	}
-	printHops(w, p, p.Result.Forward, prefix)
-	if len(p.Result.Return) > 0 {
-		fmt.Fprintln(w, "\nReturn path (security groups allow replies)")
-		printHops(w, p, p.Result.Return, prefix)
-	}
-	for _, o := range p.Result.Obstacles {
+	printResult(w, p, p.Result, prefix)
+	printBalanced(w, p, prefix)
+}
+
+func printObstacles(w io.Writer, p *adminapi.Path, obstacles []model.Obstacle, prefix string) {
+	for _, o := range obstacles {
 		where := "Blocked"
 		if o.Return {
 			where = "Reply blocked"

@@ -22,6 +22,8 @@ type Path struct {
 	Hosts      map[string]string
 	// NAT are the interfaces of NAT gateways, by the gateways' ids.
 	NAT map[string]string
+	// Balanced is set if the walk ends at a network load balancer or a PrivateLink endpoint.
+	Balanced *Balanced `json:",omitempty"`
 	// Live is what a kernel did, if a probe was sent.
 	Live *Live `json:",omitempty"`
 }
@@ -43,6 +45,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 		return v, nil, err
 	}
 	out := &Path{Query: q, Result: reach.Walk(v, q), Interfaces: map[string]*model.Interface{}, Hosts: map[string]string{}, NAT: map[string]string{}}
+	out.Balanced = balanced(v, out.Result)
 	hops := append(append([]model.Hop{}, out.Result.Forward...), out.Result.Return...)
 	for _, o := range out.Result.Obstacles {
 		hops = append(hops, o.Hop)

@@ -149,7 +149,7 @@ func (n *nsBuilder) admitByGroup(f Forwarder) {
 				continue
 			}
 			r.Group, r.CIDR = "", netip.PrefixFrom(netip.IPv4Unspecified(), 0)
-			if match, err := r.match(true); err == nil {
+			if match, err := r.match(IPv4, true); err == nil {
 				rules = append(rules, match+f.marked()+" -j ACCEPT")
 			}
 		}

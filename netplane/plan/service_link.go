@@ -116,7 +116,7 @@ func (v VPC) admitted(i Interface) []string {
 			}
 			for _, from := range append([]netip.Prefix{r.CIDR}, v.prefixes(r.PrefixList)...) {
 				r.CIDR, r.Group, r.PrefixList = from, "", ""
-				if match, err := r.match(true); err == nil && from.Addr().Is4() {
+				if match, err := r.match(IPv4, true); err == nil && from.Addr().Is4() {
 					out = append(out, match+"-j ACCEPT")
 				}
 			}

@@ -37,6 +37,7 @@ const (
 	launchTemplate = "lt-0123456789abcdef0" // with two versions
 	ruleARN        = "arn:aws:events:" + region + ":" + account + ":rule/states"
 	trailARN       = "arn:aws:cloudtrail:" + region + ":" + account + ":trail/all"
+	balancerARN    = "arn:aws:elasticloadbalancing:" + region + ":" + account + ":loadbalancer/net/offered/0123456789abcdef"
 	quotaARN       = "arn:aws:servicequotas:" + region + ":" + account + ":vpc/L-F678F1CE"
 	image          = "ami-0123456789abcdef0"
 	sshKey         = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJmZx0Zc9Q6mS0o0c9VJ0Uj7YyqQwKcT1R5yGJ6mZl0w"
@@ -99,7 +100,8 @@ func TestLaws(t *testing.T) {
 			"CreateFleet": func(store.View) url.Values {
 				return url.Values{"LaunchTemplateConfigs.1.LaunchTemplateSpecification.LaunchTemplateId": {launchTemplate}, "LaunchTemplateConfigs.1.Overrides.1.ImageId": {image}, "TargetCapacitySpecification.TotalTargetCapacity": {"1"}}
 			},
-			"CreateNetworkAcl": func(v store.View) url.Values { return url.Values{"VpcId": {plausible(v)["VpcId"]}} },
+			"CreateNetworkAcl":                      func(v store.View) url.Values { return url.Values{"VpcId": {plausible(v)["VpcId"]}} },
+			"CreateVpcEndpointServiceConfiguration": func(store.View) url.Values { return url.Values{"NetworkLoadBalancerArn.1": {balancerARN}} },
 			"CreateVpcEndpoint": func(v store.View) url.Values {
 				return url.Values{"VpcId": {plausible(v)["VpcId"]}, "ServiceName": {"com.amazonaws.iam"}}
 			},
@@ -340,6 +342,9 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 		}
 		// Snapshots can be sent to it; no volume is there.
 		if err := store.Hosts.Put(tx, &model.Host{ID: "host-repository", Region: region, Zone: "elsewhere", Name: "repository", Repository: "repo-1", Transfers: true, Up: true, UpChanged: tx.Now()}); err != nil {
+			return err
+		}
+		if err := store.LoadBalancers.Put(tx, &model.LoadBalancer{ID: balancerARN, Owned: owned, Name: "offered", Type: model.BalancerNetwork}); err != nil {
 			return err
 		}
 		if err := store.InsightsPaths.Put(tx, &model.InsightsPath{ID: insightsPath, Owned: owned, Source: "eni-0123456789abcdef0", Destination: "eni-0123456789abcdef1", Protocol: "tcp"}); err != nil {

@@ -78,7 +78,19 @@ var foreignVPC = map[string][]string{
 	"DeleteVpcEndpoints":          {"OK VpcEndpointId.1={vpce}"},
 	"DescribeVpcEndpoints":        {"InvalidVpcEndpointId.NotFound VpcEndpointId.1={vpce}", "OK Filter.1.Name=vpc-id&Filter.1.Value.1={vpc}"},
 	"DescribeVpcEndpointServices": {},
+
+	// This world has no load balancer. TestPrivateLink in package elbv2 names another account's service.
+	"CreateVpcEndpointServiceConfiguration": {}, "DescribeVpcEndpointConnections": {"OK Filter.1.Name=vpc-endpoint-id&Filter.1.Value.1={vpce}"},
+	"DescribeVpcEndpointServiceConfigurations": {noService + ".1" + someService},
+	"ModifyVpcEndpointServiceConfiguration":    {noService + someService},
+	"DeleteVpcEndpointServiceConfigurations":   {"OK ServiceId.1" + someService},
+	"DescribeVpcEndpointServicePermissions":    {noService + someService},
+	"ModifyVpcEndpointServicePermissions":      {noService + someService},
+	"AcceptVpcEndpointConnections":             {noService + someService + "&VpcEndpointId.1={vpce}"},
+	"RejectVpcEndpointConnections":             {noService + someService + "&VpcEndpointId.1={vpce}"},
 }
+
+const noService, someService = "InvalidVpcEndpointServiceId.NotFound ServiceId", "=vpce-svc-0123456789abcdef0"
 
 func init() {
 	maps.Copy(Foreign, foreignVPC)

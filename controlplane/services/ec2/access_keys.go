@@ -19,6 +19,8 @@ var unsetKeys = map[string]string{
 	"ec2:Ipv*IpamPoolId":                 "IPAM is not supported",
 	"ec2:IpamPrefixListResolverTargetId": "IPAM is not supported",
 	"ec2:VpceMultiRegion":                "endpoints for services in other regions are not supported",
+	"ec2:VpceSupportedRegion":            "an endpoint service supports only its own region",
+	"ec2:VpceServicePrivateDnsName":      "endpoint services have no private DNS names",
 	"ec2:VpcePrivateDns*":                "these options are for VPC Lattice endpoints, which are not supported",
 	"ec2:ProductCode":                    "images have no product codes",
 	"ec2:ManagedResourceOperator":        "no service provider manages resources in an account",

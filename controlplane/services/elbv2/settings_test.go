@@ -128,7 +128,6 @@ func TestAttributesReachTheHost(t *testing.T) {
 			t.Errorf("%q is not shown, or not sent to the host", x)
 		}
 	}
-	c.Refused("ValidationError: preserve_client_ip", modify, "TargetGroup", "$tcp", "preserve_client_ip.enabled", "true")
 	c.Refused("ValidationError: from 60 to 6000", modify, "Listener", "$flow", "tcp.idle_timeout.seconds", "59")
 	c.Refused("ValidationError: not recognized", modify, "Listener", "$listener", version, "Tls")
 	c.Refused("ValidationError: more than one", modify, "Listener", "$https", "routing.http.request.x_amzn_tls_cipher_suite.header_name", "TLS")

@@ -88,6 +88,7 @@ func ec2Rows(w *world) {
 			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),
 			store.PrefixLists.Put(tx, &model.PrefixList{ID: id("pl", "PrefixListId"), Owned: own, Tags: tags}),
 			store.VPCEndpoints.Put(tx, &model.VPCEndpoint{ID: id("vpce", "VpcEndpointId"), Owned: own, Tags: tags, VPC: vpc, Service: "ssm"}),
+			store.VPCEndpointServices.Put(tx, &model.VPCEndpointService{ID: id(ids.EndpointService, "ServiceId"), Owned: own, Tags: tags}),
 			store.FlowLogs.Put(tx, &model.FlowLog{ID: id("fl", "FlowLogId"), Owned: own, Tags: tags}),
 			store.InsightsPaths.Put(tx, &model.InsightsPath{ID: id("nip", "NetworkInsightsPathId"), Owned: own, Tags: tags}),
 			store.InsightsAnalyses.Put(tx, &model.InsightsAnalysis{ID: id("nia", "NetworkInsightsAnalysisId"), Owned: own, Tags: tags}),
@@ -143,7 +144,7 @@ func ec2Resources(w *world) {
 	all := []string{key, group}
 	for _, member := range strings.Fields(`LaunchTemplateId InstanceId NetworkInterfaceId GroupId VolumeId CapacityReservationId RouteTableId NetworkAclId
 		SecurityGroupRuleId FleetId SpotFleetRequestId ImageId SubnetId VpcId SnapshotId VpcPeeringConnectionId HostId AllocationId NatGatewayId
-		InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId VpcEndpointId`) {
+		InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId ServiceId VpcEndpointId`) {
 		all = append(all, v[member])
 	}
 	tags := []*gen.Tag{{Key: new("team"), Value: new("a")}}
