@@ -12,6 +12,7 @@ import { listScalingGroups } from "../data/scaling.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { net } from "../words/network.ts";
+import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";
 import { byLabel, inSelectedVpc, instanceChoices, vpcField } from "./network-fields.ts";
 
@@ -187,6 +188,20 @@ export function healthCheckForm(region: string, group: Node): Form {
         HealthCheckPath: v.text("path") || undefined, [`Matcher.${codes}`]: v.text("codes").replace(/\s/g, "") || undefined, ...numbers,
       });
     },
+  };
+}
+
+export async function clientAddressForm(region: string, group: Node): Promise<Form> {
+  const TargetGroupArn = group.text("TargetGroupArn"), key = "preserve_client_ip.enabled";
+  const attributes = (await elb(region, "DescribeTargetGroupAttributes", { TargetGroupArn })).list("Attributes");
+  const initial = attributes.some((a) => a.text("Key") === key && a.text("Value") === "true");
+  return {
+    action: link.editClientAddress,
+    text: targetGroupChoice(group).label,
+    fields: [{ kind: "check", name: "preserve", label: link.preserve, help: link.preserveHelp, initial }],
+    run: (v) => elb(region, "ModifyTargetGroupAttributes", {
+      TargetGroupArn, "Attributes.member.1.Key": key, "Attributes.member.1.Value": String(v.checked("preserve")),
+    }),
   };
 }
 

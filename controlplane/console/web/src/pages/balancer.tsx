@@ -5,7 +5,9 @@ import { listBalancers, listListeners, listTargetGroups, nameInARN, nodesOf, typ
 import { cloud } from "../data/cloud.ts";
 import { failedWith, labelsOf } from "../data/resources.ts";
 import { quoted } from "../data/tools.ts";
-import { addListenerForm, addressTypeForm, addTargetsForm, deleteBalancerForm, healthCheckForm, removeListenerForm } from "../forms/balancers.ts";
+import {
+  addListenerForm, addressTypeForm, addTargetsForm, clientAddressForm, deleteBalancerForm, healthCheckForm, removeListenerForm,
+} from "../forms/balancers.ts";
 import { Frame } from "../frame.tsx";
 import { instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
@@ -14,6 +16,7 @@ import { Part, Wrong } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { net } from "../words/network.ts";
+import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";
 import { words } from "../words.ts";
 
@@ -66,6 +69,7 @@ function targetGroupRow(b: Balancer, g: Node): Thing {
     deeds: [
       ...(g.text("TargetType") === "instance" ? [formDeed(w.target.add, () => addTargetsForm(b, g))] : []),
       formDeed(w.check.edit, () => healthCheckForm(b.region, g)),
+      ...(b.type === "network" ? [formDeed(link.clientAddress, () => clientAddressForm(b.region, g))] : []),
     ],
   };
 }

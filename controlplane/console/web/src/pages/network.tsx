@@ -18,6 +18,7 @@ import { SecurityGroups } from "./security-groups.tsx";
 import { LANs } from "./lans.tsx";
 import { Matrix } from "./matrix.tsx";
 import { Packet } from "./packet.tsx";
+import { PrivateLink } from "./privatelink.tsx";
 import { Addresses } from "./addresses.tsx";
 import { Subnets } from "./subnets.tsx";
 import { Vpcs } from "./vpcs.tsx";
@@ -32,6 +33,7 @@ const written = 6, squares = 200;
 const paths = {
   map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
   gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", lans: "/network/lans",
+  privatelink: "/network/privatelink",
 } as const;
 
 export function Network({ tab }: { tab: string }): VNode {
@@ -43,6 +45,7 @@ export function Network({ tab }: { tab: string }): VNode {
   if (tab === "vpcs") return <Page at="vpcs" command="aws ec2 describe-vpcs"><Vpcs /></Page>;
   if (tab === "routes") return <Page at="routes" command="aws ec2 describe-route-tables"><RouteTables /></Page>;
   if (tab === "gateways") return <Page at="gateways" command="aws ec2 describe-internet-gateways"><Gateways /></Page>;
+  if (tab === "privatelink") return <Page at="privatelink" command="aws ec2 describe-vpc-endpoint-service-configurations"><PrivateLink /></Page>;
   if (tab.startsWith("rtb-")) {
     return <Page at="routes" command={`aws ec2 describe-route-tables --route-table-ids ${quoted(tab)}`}><RouteTable key={tab} id={tab} /></Page>;
   }
