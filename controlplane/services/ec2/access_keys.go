@@ -126,6 +126,9 @@ var describers = map[string]describer{
 		k.set("VpceServiceName", e.ServiceName())
 		k.set("VpceServiceRegion", e.Region)
 	}),
+	"vpc-endpoint-service": ofOwn(store.VPCEndpointServices, func(_ *accessOf, s *model.VPCEndpointService, k conditionKeys) {
+		k.set("VpceServiceRegion", s.Region)
+	}),
 	"key-pair": ofOwn(store.KeyPairs, func(_ *accessOf, p *model.KeyPair, k conditionKeys) {
 		k.set("KeyPairName", p.Name)
 		k.set("KeyPairType", p.Type)
