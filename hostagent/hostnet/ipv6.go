@@ -3,7 +3,6 @@ package hostnet
 import (
 	"fmt"
 	"net/netip"
-	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/netplane/kernel"
@@ -17,11 +16,6 @@ func (s Settings) CheckIPv6() error {
 		return fmt.Errorf("the guests' MTU is %d, and IPv6 needs at least %d", s.MTU, plan.MinMTU6)
 	}
 	return kernel.SupportsIPv6()
-}
-
-// lacksIPv6 reports whether a VPC has an IPv6 block that this host cannot serve. Without such a block, the kernel is not asked.
-func (c *Config) lacksIPv6(vpcs []plan.VPC) bool {
-	return c.Kernel != nil && slices.ContainsFunc(vpcs, func(v plan.VPC) bool { return len(v.CIDRs6) > 0 }) && c.CheckIPv6() != nil
 }
 
 // prefixesOf returns the IPv6 prefixes that are delegated to a boot's interfaces in a VPC.

@@ -68,7 +68,6 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	for i := range out.input.VPCs {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
 	}
-	out.input.NoIPv6 = p.cfg.lacksIPv6(out.input.VPCs)
 	if p.cfg.NetworkRates {
 		bound(&out.input, set)
 	}
