@@ -1,7 +1,6 @@
 package dhcp
 
 import (
-	"cmp"
 	"fmt"
 	"net"
 	"net/netip"
@@ -11,9 +10,6 @@ import (
 
 	"github.com/micacloud/mica/proto/agentpb"
 )
-
-// resolver6 is the IPv6 address of every VPC's resolver.
-var resolver6 = net.ParseIP("fd00:ec2::253")
 
 // guest6 is an interface, and what router advertisements and DHCPv6 tell it.
 type guest6 struct {
@@ -69,22 +65,18 @@ func (s *Server) lookup6(seg Segment6, mac net.HardwareAddr) (guest6, bool) {
 
 var domainName = regexp.MustCompile(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63}$`)
 
-// takeOptions reads the VPC's DHCP options. If they name an IPv4 DNS server, the VPC's own resolver is left to DHCPv4:
-// a guest that prefers the servers from DHCPv6 would otherwise never ask the owner's server.
+// takeOptions reads the IPv6 servers of the VPC's DHCP options. AmazonProvidedDNS is left to DHCPv4, which every interface
+// has. dhclient would replace the IPv4 resolver with an IPv6 one, which containers without IPv6 could not reach.
 func (g *guest6) takeOptions(vpc *agentpb.VPC) {
-	options := cmp.Or(vpc.GetDhcp(), &agentpb.DHCPOptions{DomainName: vpc.GetDomain(), DomainNameServers: []string{"AmazonProvidedDNS"}})
-	provided := vpc.GetDnsSupport() && len(addresses(options.DomainNameServers)) == 0
-	for _, server := range options.DomainNameServers {
-		if server == "AmazonProvidedDNS" && provided {
-			g.dns = append(g.dns, resolver6)
-		}
+	options := vpc.GetDhcp()
+	for _, server := range options.GetDomainNameServers() {
 		g.dns = appendIPv6(g.dns, server)
 	}
-	for _, server := range options.NtpServers {
+	for _, server := range options.GetNtpServers() {
 		g.ntp = appendIPv6(g.ntp, server)
 	}
 	room := 255 // as in DHCPv4
-	for name := range strings.FieldsSeq(options.DomainName) {
+	for name := range strings.FieldsSeq(options.GetDomainName()) {
 		name = strings.TrimSuffix(name, ".")
 		if room -= len(name) + 2; room >= 0 && domainName.MatchString(name) {
 			g.search = append(g.search, name)

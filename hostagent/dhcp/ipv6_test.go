@@ -169,8 +169,8 @@ func TestDHCPv6Options(t *testing.T) {
 		servers []string
 		want    string
 	}{
-		{[]string{"AmazonProvidedDNS"}, "[fd00:ec2::253]"},
-		{[]string{"2001:db8::53", "AmazonProvidedDNS"}, "[2001:db8::53 fd00:ec2::253]"},
+		{[]string{"AmazonProvidedDNS"}, "[]"},
+		{[]string{"2001:db8::53", "fd00:ec2::253"}, "[2001:db8::53 fd00:ec2::253]"},
 		{[]string{"172.31.0.53", "AmazonProvidedDNS"}, "[]"},
 		{nil, "[]"},
 	} {
@@ -272,6 +272,7 @@ func FuzzRouterSolicitation(f *testing.F) {
 func TestLinuxGetsIPv6(t *testing.T) {
 	w := newWorld(t)
 	testkit.NeedProgram(t, "dhclient")
+	w.guests.vpc.Dhcp = &agentpb.DHCPOptions{DomainName: w.guests.vpc.Domain, DomainNameServers: []string{"fd00:ec2::253"}}
 	s := New(Config{Guests: w.guests, Boots: w.guests.all, MTU: 1400, InNamespace: func(_ string, fn func() error) error { return w.vpc.Do(fn) }})
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
