@@ -57,6 +57,7 @@ listen(app, "HTTP", 80, web); listen(app, "HTTP", 81, web); listen(app, "HTTPS",
 listen(net, "TCP", 80, tcp); listen(net, "TLS", 443, tcp, Certificates=secure); listen(net, "UDP", 53, udp)
 until("the guest's group to stop the checks", lambda: health(web).get("Reason") == "Target.Timeout")
 ec2.authorize_security_group_ingress(GroupName="default", IpProtocol="-1", CidrIp="172.31.0.0/16")
+ec2.authorize_security_group_ingress(GroupName="default", IpProtocol="tcp", FromPort=80, ToPort=80, CidrIp="0.0.0.0/0") # net keeps client addresses
 until("health", lambda: all(health(g)["State"] == "healthy" for g in (web, tcp, udp)))
 assert [b["State"] for b in elb.describe_load_balancers()["LoadBalancers"]] == [{"Code": "active"}] * 2
 print(app["DNSName"], net["DNSName"], node["NetworkInterfaceId"])`))

@@ -54,7 +54,7 @@ export const PrivateLink = (): VNode => (
   <>
     <List
       polled title={w.services} none={w.noServices} create={[createServiceForm]} load={serviceRows}
-      columns={[["Name"], ["Service name", "long"], ["Load balancers", "p2"]]}
+      columns={[["Name"], ["Service name", "long p2"], ["Load balancers", "p2"]]}
     />
     <List
       polled title={w.connections} none={w.noConnections} load={connectionRows}
