@@ -132,6 +132,8 @@ var others = []func(store.Write) string{
 	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
 	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
 	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),
+	accountOf(store.HostedZones, func(r *model.HostedZone) string { return r.Account }),
+	accountOf(store.DNSHealthChecks, func(r *model.DNSHealthCheck) string { return r.Account }),
 	accountOf(store.ScalingGroups, func(r *model.ScalingGroup) string { return r.Account }),
 	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
 	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),

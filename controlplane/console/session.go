@@ -2,6 +2,7 @@ package console
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"encoding/base64"
@@ -228,7 +229,12 @@ func (c *Console) call(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	got := &kept{header: w.Header(), code: http.StatusOK}
-	if err := c.ask(got, r, of(r).Temporary, r.PathValue("region"), r.PathValue("service"), "/"+r.PathValue("path"), r.Header.Get("Content-Type"), body.Bytes()); err != nil {
+	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
+	to := apiRequest{
+		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"), service: r.PathValue("service"),
+		path: (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(), kind: r.Header.Get("Content-Type"), body: body.Bytes(),
+	}
+	if err := c.send(got, r, of(r).Temporary, to); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
@@ -238,14 +244,25 @@ func (c *Console) call(w http.ResponseWriter, r *http.Request) {
 // maxBody is the API's own limit.
 const maxBody = 1 << 20
 
-// ask makes a request of the API, from where r came; it is signed, unless there is no key.
+// apiRequest is a request to the API. path may have a query string, and kind is the type of the body.
+type apiRequest struct {
+	method, region, service, path, kind string
+	body                                []byte
+}
+
+// ask sends a POST request to the API.
 func (c *Console) ask(w http.ResponseWriter, r *http.Request, key auth.Temporary, region, service, path, kind string, body []byte) error {
-	to, err := http.NewRequestWithContext(r.Context(), http.MethodPost, "http://"+r.Host+path, bytes.NewReader(body))
+	return c.send(w, r, key, apiRequest{http.MethodPost, region, service, path, kind, body})
+}
+
+// send makes a request of the API, from where r came; it is signed, unless there is no key.
+func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporary, q apiRequest) error {
+	to, err := http.NewRequestWithContext(r.Context(), q.method, "http://"+r.Host+q.path, bytes.NewReader(q.body))
 	if err != nil {
 		return err
 	}
-	to.RemoteAddr, to.TLS, to.RequestURI = r.RemoteAddr, r.TLS, path
-	to.Header.Set("Content-Type", kind)
+	to.RemoteAddr, to.TLS, to.RequestURI = r.RemoteAddr, r.TLS, q.path
+	to.Header.Set("Content-Type", q.kind)
 	if key.Token != "" {
 		to.Header.Set("X-Amz-Security-Token", key.Token)
 	}
@@ -253,7 +270,7 @@ func (c *Console) ask(w http.ResponseWriter, r *http.Request, key auth.Temporary
 		to.Header.Set("X-Amz-Target", target)
 	}
 	if key.AccessKey != "" {
-		if err := (auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: region, Service: service}).Sign(to, body, c.cfg.Now()); err != nil {
+		if err := (auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}).Sign(to, q.body, c.cfg.Now()); err != nil {
 			return err
 		}
 	}

@@ -144,6 +144,13 @@ export async function target<T>(region: string, service: string, target: string,
   return (await answer.json()) as T;
 }
 
+/** Calls an action of a service that speaks REST-XML. The request to the console's server is always a POST, which other sites cannot send. */
+export async function rest(region: string, service: string, method: string, path: string, body: string): Promise<Node> {
+  const answer = await send(`api/${region}/${service}/${path}`, { method: "POST", body, headers: { "Content-Type": "text/xml", "X-Mica-Method": method } });
+  if (!answer.ok) throw await failure(answer);
+  return new Node(parse(await answer.text()));
+}
+
 export async function json<T>(path: string, method = "GET", body?: unknown): Promise<T> {
   const answer = await send(path, { method, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
   if (!answer.ok) throw await failure(answer);

@@ -11,6 +11,7 @@ import { Wrong, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { plural, states, words } from "../words.ts";
 import { net } from "../words/network.ts";
+import { ZonePage, Zones } from "./dns.tsx";
 import { Gateways } from "./gateways.tsx";
 import { RouteTable, RouteTables } from "./routes.tsx";
 import { Acl, Group } from "./rules.tsx";
@@ -32,7 +33,7 @@ const written = 6, squares = 200;
 
 const paths = {
   map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
-  gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", lans: "/network/lans",
+  gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", dns: "/network/dns", lans: "/network/lans",
   privatelink: "/network/privatelink",
 } as const;
 
@@ -40,6 +41,8 @@ export function Network({ tab }: { tab: string }): VNode {
   if (tab === "reach") return <Page at="matrix" command="mica explain path i-... i-... --protocol tcp --port 22"><Matrix /></Page>;
   if (tab === "rules") return <Page at="groups" command="aws ec2 describe-security-groups"><SecurityGroups /></Page>;
   if (tab === "addresses") return <Page at="addresses" command="aws ec2 describe-addresses"><Addresses /></Page>;
+  if (tab === "dns") return <Page at="dns" command="aws route53 list-hosted-zones"><Zones /></Page>;
+  if (/^Z\w+$/.test(tab)) return <Page at="dns" command={`aws route53 list-resource-record-sets --hosted-zone-id ${tab}`}><ZonePage key={tab} id={tab} /></Page>;
   if (tab === "lans") return <Page at="lans" command="aws ec2 describe-local-gateways"><LANs /></Page>;
   if (tab === "subnets") return <Page at="subnets" command="aws ec2 describe-subnets"><Subnets /></Page>;
   if (tab === "vpcs") return <Page at="vpcs" command="aws ec2 describe-vpcs"><Vpcs /></Page>;

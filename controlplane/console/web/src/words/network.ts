@@ -4,7 +4,7 @@ import { plural } from "../words.ts";
 export const net = {
   tabs: {
     map: "Map", matrix: "Reachability", vpcs: "VPCs", subnets: "Subnets", routes: "Routes", gateways: "Gateways", groups: "Rules", addresses: "Elastic IPs",
-    lans: "LANs", privatelink: "PrivateLink",
+    dns: "DNS", lans: "LANs", privatelink: "PrivateLink",
   },
   name: "Name",
   edit: "Edit",

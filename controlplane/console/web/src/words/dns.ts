@@ -1,0 +1,41 @@
+/** Texts of the DNS pages: hosted zones, records and health checks. */
+export const dnsWords = {
+  zone: {
+    title: "Hosted zones", none: "No hosted zones. A zone holds the DNS records of a domain.", create: "Create hosted zone",
+    name: "Domain name", kind: "Type", records: "Records", comment: "Description", vpc: "VPC", noVPCs: "Create a VPC first.",
+    private: "Private", public: "Public",
+    kindHelp: "A private zone answers only in its VPCs. A public zone answers everybody who asks this cloud's name server.",
+    goes: (name: string): string => `The zone ${name} will be deleted. It must have no records besides its NS and SOA records.`,
+    missing: "This hosted zone does not exist.",
+    servers: (names: readonly string[]): string => `Public zone. Delegate the domain to ${names.join(", ")}.`,
+    privateHelp: "Private zone. Instances in its VPCs resolve these names.",
+  },
+  vpc: {
+    title: "Associated VPCs", none: "No VPC is associated, so nobody can resolve these names.", add: "Associate VPC", remove: "Disassociate",
+    goes: (id: string): string => `Instances in ${id} will no longer resolve the names in this zone.`,
+  },
+  record: {
+    title: "Records", none: "No records.", create: "Create record", edit: "Edit", save: "Save record",
+    name: "Name", nameHelp: (zone: string): string => `The part before ${zone}, such as www or *. Leave it empty for the domain itself.`,
+    type: "Type", value: "Value", ttl: "TTL", ttlLabel: "TTL in seconds", policy: "Routing policy", target: "Answer with",
+    targets: { values: "Values", balancer: "A load balancer", record: "Another record of this zone" },
+    values: "Values", valuesHelp: "One value on each line. Put TXT values in double quotes.",
+    balancer: "Load balancer", noBalancers: "Create a load balancer first.", other: "Record name", otherHelp: "The full name of a record of the same type.",
+    evaluate: "Evaluate the target's health", identifier: "Record ID", identifierHelp: "It distinguishes records with the same name and type.",
+    weight: "Weight", check: "Health check", noCheck: "None",
+    policies: { simple: "Simple", weighted: "Weighted", PRIMARY: "Failover: primary", SECONDARY: "Failover: secondary", multivalue: "Multivalue answer" },
+    aliasTo: (name: string): string => `Alias to ${name}`,
+    goes: (type: string, name: string): string => `The ${type} record of ${name} will be deleted.`,
+  },
+  check: {
+    title: "Health checks", none: "No health checks. Records with a routing policy use them to skip endpoints that are down.",
+    create: "Create health check", target: "Target", protocol: "Protocol", status: "Status",
+    endpoint: "IP address or domain name", endpointHelp: "The servers connect to it. Use a public address of one of your instances, or an internet host.",
+    port: "Port", portHelp: "The default is 80 for HTTP and 443 for HTTPS.", path: "Path", search: "Text that the response must contain",
+    interval: "Seconds between checks", threshold: "Failures before it is unhealthy",
+    healthy: "Healthy", unhealthy: "Unhealthy", unknown: "Unknown", disable: "Disable", enable: "Enable",
+    alarm: (name: string): string => `Alarm ${name}`,
+    children: (needed: string, all: number): string => `${needed} of ${all} health checks`,
+    goes: (target: string): string => `The health check of ${target} will be deleted. Records that use it will count as healthy.`,
+  },
+} as const;
