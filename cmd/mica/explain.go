@@ -79,6 +79,9 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 			fmt.Fprintf(w, "    ipv6 prefix %s\n", p)
 		}
 	}
+	for _, a := range e.Instance.OutsideIPv6 {
+		fmt.Fprintf(w, "  outside     %s stands for %s on the LAN\n", a.Outside, a.Inside)
+	}
 	for _, g := range e.Groups {
 		fmt.Fprintf(w, "  group       %s %q\n", g.ID, g.Name)
 		for _, r := range g.Rules {

@@ -23,7 +23,7 @@ func explainPathCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "path FROM TO", Short: "Trace a network path and show the rule that decides each hop", Args: cobra.ExactArgs(2),
 		Long: "Show whether FROM can reach TO according to the VPC configuration (the model). FROM and TO are instances (by\n" +
-			"ID or Name tag), network interfaces (eni-...) or internet gateways (igw-...). TO can also be an IP address.\n" +
+			"ID or Name tag), network interfaces (eni-...) or internet gateways (igw-...). Either can also be an IP address.\n" +
 			"Each hop is followed by the command that inspects it on the host.\n\n" +
 			"With --live, Mica also sends one real packet on behalf of FROM and shows how the kernel handled it. TO may\n" +
 			"reply to the packet. The command fails if the model and the kernel disagree.",
@@ -73,6 +73,9 @@ func printPath(w io.Writer, p *adminapi.Path, prefix string) {
 	}
 	printResult(w, p, p.Result, prefix)
 	printBalanced(w, p, prefix)
+	for _, note := range p.Notes {
+		fmt.Fprintf(w, "\n%s\n", note)
+	}
 }
 
 func printObstacles(w io.Writer, p *adminapi.Path, obstacles []model.Obstacle, prefix string) {

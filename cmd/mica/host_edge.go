@@ -14,6 +14,14 @@ import (
 
 // showEdge prints a host's lines about its connection to the outside.
 func showEdge(w io.Writer, e model.HostEdge) {
+	switch way := e.IPv6; {
+	case way.Problem != "":
+		fmt.Fprintf(w, "  ipv6        no way to the outside: %s\n", way.Problem)
+	case way.LANPrefix.IsValid():
+		fmt.Fprintf(w, "  ipv6        guests appear in the LAN's prefix %s\n", way.LANPrefix)
+	case way.Mode != "":
+		fmt.Fprintf(w, "  ipv6        the way to the outside is %s\n", way.Mode)
+	}
 	for _, s := range e.BGP {
 		fmt.Fprintf(w, "  bgp         %s\n", describeSession(s))
 	}

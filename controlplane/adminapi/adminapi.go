@@ -284,10 +284,12 @@ type InstanceView struct {
 	PublicIP         string
 	KeyName, ImageID string
 	Namespace        string
+	OutsideIPv6      []OutsideAddress `json:",omitempty"`
 }
 
 func (a *API) view(r store.Reader, i *model.Instance) InstanceView {
 	out := InstanceView{ID: i.ID, Name: i.Tags["Name"], State: lifecycle.State(r, i).Name, Account: i.Account, Region: i.Region, VPC: i.VPCID, KeyName: i.KeyName, ImageID: i.ImageID}
+	out.OutsideIPv6 = outsideAddresses(r, i)
 	if b := lifecycle.Boot(r, i); b != nil {
 		out.Host = b.Host
 	}

@@ -24,12 +24,14 @@ type Path struct {
 	NAT map[string]string
 	// Balanced is set if the walk ends at a network load balancer or a PrivateLink endpoint.
 	Balanced *Balanced `json:",omitempty"`
+	// Notes say what hosts do with IPv6 at the gateways, for people.
+	Notes []string `json:",omitempty"`
 	// Live is what a kernel did, if a probe was sent.
 	Live *Live `json:",omitempty"`
 }
 
 // path answers GET /v1/path?from=A&to=B&protocol=tcp&port=443. A and B are instances by id
-// or Name, network interfaces, or internet gateways; B may be an address too. With ipv6=true, the path is that of IPv6.
+// or Name, network interfaces, or internet gateways; either may be an address too. With ipv6=true, the path is that of IPv6.
 func (a *API) path(r *http.Request) (any, error) {
 	_, out, err := a.walk(r)
 	return out, err
@@ -44,7 +46,8 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	if err != nil {
 		return v, nil, err
 	}
-	out := &Path{Query: q, Result: reach.Walk(v, q), Interfaces: map[string]*model.Interface{}, Hosts: map[string]string{}, NAT: map[string]string{}}
+	out := &Path{Query: q, Interfaces: map[string]*model.Interface{}, Hosts: map[string]string{}, NAT: map[string]string{}}
+	out.Result, out.Notes = walkOutside(v, q)
 	out.Balanced = balanced(v, out.Result)
 	hops := append(append([]model.Hop{}, out.Result.Forward...), out.Result.Return...)
 	for _, o := range out.Result.Obstacles {
@@ -79,7 +82,9 @@ func hostOf(v store.Reader, i *model.Interface) string {
 
 func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 	in := r.URL.Query()
-	if q.Source, err = pathEnd(v, in.Get("from")); err != nil {
+	if address, err := netip.ParseAddr(in.Get("from")); err == nil {
+		q.Header.Source = address.Unmap().WithZone("")
+	} else if q.Source, err = pathEnd(v, in.Get("from")); err != nil {
 		return q, err
 	}
 	to := in.Get("to")
@@ -90,6 +95,14 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 		}
 	} else if q.Destination, err = pathEnd(v, to); err != nil {
 		return q, err
+	}
+	if q.Header.Source.IsValid() {
+		if n, _ := (&outsideWalk{r: v}).owner(q.Header.Destination); n != nil {
+			q.Destination = n.ID
+		}
+		if q.Source, err = gatewayOf(v, q.Destination); err != nil {
+			return q, err
+		}
 	}
 	switch p := in.Get("protocol"); p {
 	case "tcp", "udp":

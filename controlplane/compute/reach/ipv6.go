@@ -87,7 +87,7 @@ func (w *walker) toEgressOnly(i *model.Interface, id string, here model.Hop) boo
 // exitIPv6 takes an IPv6 packet through a gateway, and into the destination's VPC if the destination is an interface.
 func (w *walker) exitIPv6(gate model.Hop, blocked bool) bool {
 	switch {
-	case gate.Header.Destination.IsPrivate():
+	case gate.Header.Destination.IsPrivate() && !w.privateOutside:
 		return w.stop("IGW_DESTINATION_ADDRESS_NOT_IN_RFC1918_EGRESS", gate)
 	case blocked:
 		return w.stop(publicAccessBlocked, gate)

@@ -22,6 +22,8 @@ type Query struct {
 	Header model.Header
 	// IPv6 asks about the IPv6 addresses of the two ends. An IPv6 address in Header implies it.
 	IPv6 bool `json:",omitempty"`
+	// PrivateOutside lets unique local IPv6 destinations through a gateway, as hosts do. EC2's analysis refuses them.
+	PrivateOutside bool `json:"-"`
 }
 
 // EphemeralPort is the source's port where a query names none: one that clients of all
@@ -49,7 +51,7 @@ func Walk(r store.Reader, q Query) model.Reachability {
 		if n == maxTries {
 			break
 		}
-		w := &walker{r: r, to: to}
+		w := &walker{r: r, to: to, privateOutside: q.PrivateOutside}
 		got := w.run(from, h)
 		if got.Found {
 			return got

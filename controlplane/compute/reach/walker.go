@@ -17,6 +17,8 @@ type walker struct {
 	out     model.Reachability
 	crossed []crossing // borders of subnets, in order: the answer crosses them back
 	visited []string   // interfaces that passed it on
+
+	privateOutside bool // see Query
 }
 
 // crossing is a border of a subnet that the packet went over, in or out.

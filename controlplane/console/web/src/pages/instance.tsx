@@ -12,6 +12,7 @@ import { Graphs } from "./graphs.tsx";
 import { Hood } from "./hood.tsx";
 import { InstanceIPv6 } from "./instance-ipv6.tsx";
 import { InstanceLANs } from "./instance-lans.tsx";
+import { OutsideIPv6 } from "./instance-outside.tsx";
 import { Reach } from "./reach.tsx";
 import { Screen } from "./screen.tsx";
 import { CopyActions, Jobs, Snapshots } from "./snapshots.tsx";
@@ -53,6 +54,7 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
 }
 
 function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
+  const operator = useCloud().session?.operator === true;
   const id = i.id;
   return (
     <>
@@ -66,6 +68,7 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
         {i.outpost !== "" && <InstanceLANs i={i} />}
         {!i.lanOnly && <Reach i={i} />}
         <InstanceIPv6 key={id} i={i} />
+        {operator && i.state === "running" && <OutsideIPv6 key={id} i={i} />}
         <Volumes i={i} />
         <Snapshots i={i} />
         <LastStart i={i} />

@@ -38,4 +38,7 @@ export const edgeWords = {
   state: "State",
   unknown: "unknown, because the host is down",
   failed: "failed",
+  outside: "Outside IPv6 address",
+  standsFor: (inside: string) => `for ${inside}`,
+  outsideHelp: "Your LAN and the internet see the instance at this address. Its first half changes with your LAN's prefix.",
 };
