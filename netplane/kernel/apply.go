@@ -157,6 +157,9 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 	if err != nil {
 		return err
 	}
+	if err := k.joinVPN(b); err != nil {
+		return err
+	}
 	if err := k.applyNAT(b, vpc); err != nil {
 		return err
 	}

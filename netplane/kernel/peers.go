@@ -106,6 +106,9 @@ func (k *Kernel) applyNAT(b plan.NATBox, vpc plan.Namespace) error {
 		if err := k.applyNeighbours(link, n.Neighbours, b.Name); err != nil {
 			return err
 		}
+		if b.VPN != nil {
+			return k.applyVPN(b, link)
+		}
 		return k.applyRouting(n, map[string]netlink.Link{b.Link.Name: link})
 	})
 }

@@ -136,6 +136,9 @@ func (k *Kernel) applyRootLinks(ctx context.Context, r plan.HostNamespace) error
 func (k *Kernel) applyRootRoutes(r plan.HostNamespace) error {
 	for _, l := range r.Links {
 		link, err := netlink.LinkByName(l.Name)
+		if err != nil && l.LeadsToBox() {
+			continue // joinVPN creates it
+		}
 		if err != nil {
 			return fmt.Errorf("link %s: %w", l.Name, err)
 		}

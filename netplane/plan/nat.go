@@ -30,6 +30,7 @@ type NATBox struct {
 	// original destination as the source, unless the nat table has translated the source.
 	Relays bool
 	Ends   []LinkEnd // of service links
+	VPN    *VPNBox   // nil unless it is a Client VPN server
 }
 
 // NATName is the namespace of a NAT gateway or an instance connect endpoint.

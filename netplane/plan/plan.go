@@ -95,6 +95,7 @@ func Build(h Host) (Desired, error) {
 				}
 			}
 			d.Host.KeepLinks = append(d.Host.KeepLinks, GatewayName(h.Prefix, v.ID))
+			d.Host.KeepLinks = append(d.Host.KeepLinks, vpnLinks(h.Prefix, v)...)
 			if spans[v.ID] && h.Underlay.IsValid() { // its tunnels stay, and so does their guard
 				for _, s := range v.Subnets {
 					vnis = append(vnis, s.VNI)
@@ -105,6 +106,7 @@ func Build(h Host) (Desired, error) {
 			continue
 		}
 		n.build(&d.Host)
+		n.addVPNs(&d.Host)
 		d.NATs = append(d.NATs, n.nats...)
 		members = append(members, n.vpc.Remotes...)
 		for _, t := range n.out.Tunnels {

@@ -80,7 +80,7 @@ func TestGolden(t *testing.T) {
 	beside.Members = []netip.Addr{addr("192.168.7.1"), addr("192.168.7.2"), addr("192.168.7.3"), addr("192.168.8.1")}
 	beside.MixedTunnels = true
 	for name, h := range map[string]plan.Host{
-		"beside": beside, "dual-stack": dualJoined(),
+		"beside": beside, "dual-stack": dualJoined(), "client-vpn": withClientVPN(),
 		"empty": {}, "shop": shop(), "joined": joined(), "joined-empty": {Underlay: addr("192.168.7.1")}, "no-source-check": router, "no-gateway": private, "broken": broken,
 		"other-prefix": {Prefix: "lab-seven", PublicPool: prefix("100.127.1.0/24"), VPCs: shopWithoutPublic()},
 	} {

@@ -74,6 +74,10 @@ func (x NATBox) write(b *strings.Builder) {
 	fmt.Fprintf(b, "namespace %s behind %s of %s\n", x.Name, x.Port, x.VPC)
 	writeSysctls(b, x.Sysctls)
 	writeTables(b, "iptables", x.Tables)
+	if x.VPN != nil {
+		x.VPN.write(b, x)
+		return
+	}
 	n := x.Network()
 	writeLinks(b, []Link{x.Link}, n.Addresses, n.Routes, n.Neighbours)
 	x.writeNode(b)

@@ -1,0 +1,92 @@
+package kernel
+
+import (
+	"errors"
+	"net/netip"
+	"os"
+	"slices"
+
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// joinVPN links the box of a VPN server to the host. It runs in the host's namespace, and ignores other boxes.
+func (k *Kernel) joinVPN(b plan.NATBox) error {
+	if b.VPN == nil {
+		return nil
+	}
+	host := k.desired.Host
+	if err := k.applyVeth(host, plan.Namespace{Name: b.Name}); err != nil {
+		return err
+	}
+	host.Links = []plan.Link{b.VPN.HostLink}
+	return k.applyRootRoutes(host)
+}
+
+// applyVPN creates the devices and routes of a VPN server, and forgets the connections that are no longer allowed.
+// It runs in the box's namespace.
+func (k *Kernel) applyVPN(b plan.NATBox, port netlink.Link) error {
+	v := b.VPN
+	if _, err := netlink.LinkByName(plan.VPNDevice); errors.As(err, &netlink.LinkNotFoundError{}) {
+		if err := k.do("create link "+plan.VPNDevice+in(b.Name), createTun); err != nil {
+			return err
+		}
+	}
+	n := plan.Namespace{
+		Name: b.Name, Routes: v.Routes, RoutingRules: []plan.RoutingRule{v.Rule},
+		Addresses: []plan.Address{{Link: plan.GatewayLink, Prefix: v.Public}, {Link: plan.VPNDevice, Prefix: v.Tunnel}},
+	}
+	links := linksByName{b.Link.Name: port}
+	for _, a := range n.Addresses {
+		link, err := links.get(a.Link)
+		if err != nil {
+			return err
+		}
+		if err := errors.Join(k.applyAddresses(link, n), k.applyLink(link, nil, plan.VPNMTU, b.Name)); err != nil {
+			return err
+		}
+	}
+	if err := k.applyNeighbours(links[plan.GatewayLink], []plan.Neighbour{v.Neighbour}, b.Name); err != nil {
+		return err
+	}
+	if err := k.applyRouting(n, links); err != nil {
+		return err
+	}
+	_, err := netlink.ConntrackDeleteFilters(netlink.ConntrackTable, unix.AF_INET, unauthorized{v})
+	return err
+}
+
+// createTun creates a persistent tun device. OpenVPN can open it without CAP_NET_ADMIN, because root owns it.
+func createTun() error {
+	f, err := os.OpenFile("/dev/net/tun", os.O_RDWR, 0)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	request, err := unix.NewIfreq(plan.VPNDevice)
+	if err != nil {
+		return err
+	}
+	request.SetUint16(unix.IFF_TUN | unix.IFF_NO_PI)
+	fd := int(f.Fd())
+	if err := unix.IoctlIfreq(fd, unix.TUNSETIFF, request); err != nil {
+		return err
+	}
+	if err := unix.IoctlSetInt(fd, unix.TUNSETOWNER, 0); err != nil {
+		return err
+	}
+	return unix.IoctlSetInt(fd, unix.TUNSETPERSIST, 1)
+}
+
+// unauthorized finds clients' connections to destinations that are not allowed. The firewall already drops their packets.
+// Without their entries they also cannot continue if the rule is added again.
+type unauthorized struct{ vpn *plan.VPNBox }
+
+// MatchConntrackFlow implements netlink.CustomConntrackFilter.
+func (u unauthorized) MatchConntrackFlow(f *netlink.ConntrackFlow) bool {
+	to, _ := netip.AddrFromSlice(f.Forward.DstIP)
+	to = to.Unmap()
+	return to != u.vpn.Public.Addr() && !slices.ContainsFunc(u.vpn.Allowed, func(p netip.Prefix) bool { return p.Contains(to) })
+}
