@@ -190,6 +190,8 @@ type network interface {
 	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
 	// DialFrom connects to a guest from an instance connect endpoint that is here.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
+	// VPNConnections ends some connections of a Client VPN server that is here, and lists all.
+	VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnectionList, error)
 }
 
 // New reads the saved assignments and prepares the loops; nothing runs yet.

@@ -39,6 +39,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.diagnose(ctx)
 	case *agentpb.Command_OpenTunnel:
 		err = a.openTunnel(ctx, conn, k.OpenTunnel)
+	case *agentpb.Command_VpnConnections:
+		reply.Data, err = a.vpnConnections(k.VpnConnections)
 	case *agentpb.Command_Explain:
 		reply.Data, err = a.explain(ctx, k.Explain.InstanceId)
 	case *agentpb.Command_Probe:

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/clientvpn"
 	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -221,6 +222,9 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	}
 	if c.Kernel == nil || c.Settings.CheckIPv6() == nil {
 		hello.Features = append(hello.Features, "ipv6")
+	}
+	if c.Kernel == nil || clientvpn.Installed() {
+		hello.Features = append(hello.Features, "client-vpn")
 	}
 	if c.Images != nil {
 		hello.Features = append(hello.Features, "backups")

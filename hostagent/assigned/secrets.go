@@ -45,6 +45,9 @@ func secretsIn(item *agentpb.Item) (out []*[]byte) {
 	if m := item.GetBoot().GetMetadata(); len(m.GetUserData()) > 0 {
 		out = append(out, &m.UserData)
 	}
+	if v := item.GetNat().GetClientVpn(); len(v.GetKey()) > 0 {
+		out = append(out, &v.Key)
+	}
 	for _, l := range item.GetNat().GetBalancer().GetListeners() {
 		for i := range l.Certificates {
 			out = append(out, &l.Certificates[i])

@@ -32,6 +32,7 @@ func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 				}
 			}
 		})
+		addLoggedVPNs(byVPC, set, f)
 		for vpc, nics := range byVPC {
 			out[vpc] = append(out[vpc], flowlog.Log{
 				ID: f.Id, Folder: f.Folder, Traffic: f.Traffic, Format: f.Format, Interval: time.Duration(f.IntervalS) * time.Second,

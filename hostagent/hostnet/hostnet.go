@@ -59,6 +59,7 @@ type Network struct {
 	lans     appliedLANs
 	next     time.Time // when all is looked at again; of Run
 	missed   prometheus.Counter
+	vpns     sync.Map // the running *clientvpn.Server of each interface
 
 	outside6 atomic.Pointer[outside6] // nil before the first look
 
@@ -241,6 +242,7 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	}); err != nil {
 		n.cfg.Log.Warn("cannot stop a load balancer node", "err", err)
 	}
+	n.sweepVPNs(wanted)
 	failpoint.Hit("network.before")
 	err := errors.Join(n.applyLANs(ctx, p.lans), do())
 	failpoint.Hit("network.after")

@@ -80,6 +80,7 @@ func networkInput(set *assigned.Set, prefix string, pool netip.Prefix, over func
 			if i.Connect = item.GetNat().GetEndpoint(); !i.Connect {
 				i.NAT, i.SourceDestCheck, i.Groups = true, false, nil
 			}
+			i.ClientVPN = in.clientVPN(item.GetNat().GetClientVpn())
 			i.VPCEndpoint = item.GetNat().GetVpcEndpoint() != ""
 			in.serviceLink(v, item.GetNat())
 			if i.Balancer = item.GetNat().GetBalancer() != nil; i.Balancer && len(i.Groups) == 0 {

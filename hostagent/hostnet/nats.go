@@ -10,7 +10,7 @@ func NATStatuses(nats []*agentpb.NATGateway, state func(vpc, eni string) (works,
 		switch {
 		case n.GetDeleted() && gone:
 			out = append(out, &agentpb.NATStatus{Id: n.GetId(), State: agentpb.NATStatus_GONE})
-		case !n.GetDeleted() && works && n.GetBalancer() == nil: // a node reports for itself
+		case !n.GetDeleted() && works && n.GetBalancer() == nil && n.GetClientVpn() == nil: // a node reports for itself
 			out = append(out, &agentpb.NATStatus{Id: n.GetId(), State: agentpb.NATStatus_WORKS})
 		}
 	}

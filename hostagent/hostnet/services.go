@@ -40,6 +40,9 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 			}
 		}
 		for _, i := range v.Interfaces {
+			if i.ClientVPN != nil {
+				out["vpn/"+i.ID] = func(ctx context.Context) error { return n.serveVPN(ctx, v.ID, i.ID) }
+			}
 			if i.VPCEndpoint {
 				out["endpoint/"+i.ID] = func(ctx context.Context) error { return n.serveEndpoint(ctx, v.ID, i.ID) }
 			}

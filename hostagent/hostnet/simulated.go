@@ -109,11 +109,11 @@ func (n *Simulated) Watch(context.Context, probe.Watch) (Watching, error) {
 func (n *Simulated) reportNodes() {
 	var now []string
 	for _, node := range n.cfg.Set.NATs() {
-		if node.Balancer == nil {
+		if node.Balancer == nil && node.ClientVpn == nil {
 			continue
 		}
 		s := &agentpb.NodeStatus{Id: node.Id, Targets: map[string]*agentpb.NodeStatus_Health{}}
-		for _, g := range node.Balancer.Groups {
+		for _, g := range node.Balancer.GetGroups() {
 			for _, t := range g.Targets {
 				s.Targets[t.Id] = &agentpb.NodeStatus_Health{State: "healthy"}
 			}

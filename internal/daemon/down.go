@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/bgp"
+	"github.com/micacloud/mica/hostagent/clientvpn"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
 	"github.com/micacloud/mica/hostagent/topology"
@@ -26,7 +27,8 @@ func Down(ctx context.Context, cfg *Config) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, func(string) bool { return false }), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
+	none := func(string) bool { return false }
+	return errors.Join(endGuests(ctx, cfg), balancer.Sweep(cfg.RunDir, none), clientvpn.Sweep(cfg.RunDir, none), bgp.Stop(cfg.RunDir), k.Cleanup(ctx))
 }
 
 func endGuests(ctx context.Context, cfg *Config) error {

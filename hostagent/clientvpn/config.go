@@ -1,0 +1,137 @@
+package clientvpn
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// maxClients bounds the memory of one server.
+	maxClients = 1024
+	// largestPool is the length of the largest block that OpenVPN gives addresses from.
+	largestPool = 16
+	// timeoutGrace is how many seconds after the agent OpenVPN ends a session itself. Only the agent can tell a client not
+	// to reconnect.
+	timeoutGrace = 60
+	// bannerRunes fit into one of OpenVPN's lines of 256 bytes, even if each has four bytes that are all escaped.
+	bannerRunes = 18
+)
+
+// account is the user and group that OpenVPN runs as.
+type account struct{ user, group string }
+
+// files are the contents of a server's directory, by relative path.
+type files map[string][]byte
+
+// version identifies the contents.
+func (f files) version() string {
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		fmt.Fprintf(sum, "%s %d\n%s", name, len(f[name]), f[name])
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// configure returns OpenVPN's files. Every value in the configuration is a parsed address, a number or escaped text.
+// Authorization rules are not part of it, so changing them disconnects nobody.
+func configure(v *agentpb.ClientVPN, as account) (files, error) {
+	address, addressErr := netip.ParseAddr(v.Address)
+	clients, clientsErr := netip.ParsePrefix(v.Clients)
+	pushed, pushErr := pushedOptions(v, address)
+	switch err := errors.Join(addressErr, clientsErr, pushErr); {
+	case err != nil:
+		return nil, err
+	case !address.Is4() || !clients.Addr().Is4():
+		return nil, errors.New("the endpoint's address and its client block must be IPv4")
+	case len(v.Certificate) == 0 || len(v.Key) == 0:
+		return nil, errors.New("the server certificate or its private key is not available")
+	case len(v.ClientAuthorities) == 0:
+		return nil, errors.New("the client certificate in ACM has no CA certificate; import it again with its chain")
+	}
+	out := files{"server.crt": v.Certificate, "server.key": v.Key, "clients.crt": v.ClientAuthorities}
+	lines := []string{
+		"ignore-unknown-option disable-dco session-timeout", // OpenVPN 2.5 lacks them
+		"dev " + plan.VPNDevice, "disable-dco", "ifconfig-noexec", "route-noexec", "persist-tun", "persist-key",
+		"local " + address.String(), fmt.Sprint("port ", v.Port),
+		"topology subnet", "server " + withMask(netip.PrefixFrom(clients.Masked().Addr(), max(clients.Bits(), largestPool))),
+		fmt.Sprint("max-clients ", maxClients), "duplicate-cn", "keepalive 5 20",
+		"cert server.crt", "key server.key", "ca clients.crt", "dh none", "tls-version-min 1.2",
+		"data-ciphers AES-256-GCM:AES-128-GCM:CHACHA20-POLY1305",
+		"user " + as.user, "group " + as.group, "chroot " + jail, "tmp-dir /", "script-security 0",
+		"daemon", "cd .", // without cd, a daemon changes to / before it enters its jail
+		"writepid " + pidFile, "log-append " + logFile, "verb 1", "management " + managementSocket + " unix",
+	}
+	if v.Protocol == "tcp" {
+		lines = append(lines, "proto tcp4-server", "tcp-nodelay")
+	} else {
+		lines = append(lines, "proto udp4", "explicit-exit-notify 1") // clients reconnect at once after a restart
+	}
+	if v.SessionSeconds > 0 {
+		lines = append(lines, fmt.Sprint("session-timeout ", v.SessionSeconds+timeoutGrace))
+	}
+	if len(v.Revocations) > 0 {
+		out[jail+"/revoked.crl"] = v.Revocations
+		lines = append(lines, "crl-verify revoked.crl")
+	}
+	for _, option := range pushed {
+		lines = append(lines, `push "`+option+`"`)
+	}
+	out[configFile] = []byte(strings.Join(lines, "\n") + "\n")
+	return out, nil
+}
+
+// pushedOptions returns the routes, DNS servers and banner that clients are sent.
+func pushedOptions(v *agentpb.ClientVPN, address netip.Addr) (out []string, err error) {
+	if !v.SplitTunnel || slices.Contains(v.Routes, "0.0.0.0/0") {
+		out = append(out, "redirect-gateway def1")
+	} else if out, err = splitRoutes(v.Routes, address); err != nil {
+		return nil, err
+	}
+	for _, text := range v.DnsServers {
+		server, err := netip.ParseAddr(text)
+		if err != nil || !server.Is4() {
+			return nil, fmt.Errorf("invalid DNS server %q", text)
+		}
+		out = append(out, "dhcp-option DNS "+server.String())
+	}
+	// These are the messages of OpenVPN's graphical clients, which decode the percent signs.
+	for part := range slices.Chunk([]rune(v.Banner), bannerRunes) {
+		out = append(out, "echo msg-n "+strings.ReplaceAll(url.QueryEscape(string(part)), "+", "%20"))
+	}
+	if v.Banner != "" {
+		out = append(out, "echo msg-window VPN")
+	}
+	return out, nil
+}
+
+func splitRoutes(routes []string, address netip.Addr) (out []string, err error) {
+	coversServer := false
+	for _, text := range routes {
+		route, err := netip.ParsePrefix(text)
+		if err != nil || !route.Addr().Is4() {
+			return nil, fmt.Errorf("invalid route %q", text)
+		}
+		coversServer = coversServer || route.Contains(address)
+		out = append(out, "route "+withMask(route))
+	}
+	if coversServer { // the tunnel must not carry itself
+		out = append(out, "route remote_host 255.255.255.255 net_gateway")
+	}
+	return out, nil
+}
+
+// withMask formats a block as "10.0.0.0 255.255.0.0".
+func withMask(p netip.Prefix) string {
+	return p.Masked().Addr().String() + " " + net.IP(net.CIDRMask(p.Bits(), 32)).String()
+}

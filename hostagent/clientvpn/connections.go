@@ -1,0 +1,109 @@
+package clientvpn
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// endedShown is how long a connection is listed after its end, as on EC2.
+	endedShown = time.Hour
+	maxEnded   = 1000
+)
+
+// history has a server's open and recently ended connections, oldest first. Its changes produce the connection log.
+type history struct {
+	node string // makes the connections' IDs unique
+	all  []*agentpb.VPNConnection
+}
+
+// idOf returns an ID that a restarted agent derives again.
+func (h *history) idOf(c client) string {
+	return fmt.Sprintf("cvpn-connection-%x", sha256.Sum256(fmt.Append(nil, h.node, c.number, " ", c.since)))[:len("cvpn-connection-")+17]
+}
+
+// update records the clients that are connected now, and those that arrived since the last call. It returns the
+// connections that began and ended.
+func (h *history) update(arrived, connected []client, now time.Time) (began, ended []*agentpb.VPNConnection) {
+	known, open := map[string]*agentpb.VPNConnection{}, map[string]bool{}
+	for _, c := range h.all {
+		known[c.Id] = c
+	}
+	for n, c := range slices.Concat(arrived, connected) {
+		id := h.idOf(c)
+		x := known[id]
+		if x == nil {
+			x = &agentpb.VPNConnection{Id: id, CommonName: c.commonName, ClientIp: c.address, EstablishedUnix: c.since}
+			known[id], h.all, began = x, append(h.all, x), append(began, x)
+		}
+		x.Device, x.UpdatedUnix, x.IngressBytes, x.EgressBytes = c.device, now.Unix(), c.in, c.out
+		open[id] = n >= len(arrived)
+	}
+	for _, c := range h.all {
+		if !open[c.Id] && c.EndedUnix == 0 {
+			c.EndedUnix, c.Terminating = now.Unix(), false
+			ended = append(ended, c)
+		}
+	}
+	excess := len(h.all) - len(connected) - maxEnded
+	h.all = slices.DeleteFunc(h.all, func(c *agentpb.VPNConnection) bool {
+		if c.EndedUnix == 0 {
+			return false
+		}
+		excess--
+		return excess >= 0 || now.Sub(time.Unix(c.EndedUnix, 0)) > endedShown
+	})
+	return began, ended
+}
+
+// logEntry is an event of the connection log, with the keys of EC2's.
+type logEntry map[string]string
+
+func newEntry(v *agentpb.ClientVPN, kind, device string, now time.Time) logEntry {
+	ip, port, _ := net.SplitHostPort(device) // both are empty if OpenVPN gave no address
+	return logEntry{
+		"connection-log-type": kind, "client-vpn-endpoint-id": v.Id, "transport-protocol": v.Protocol,
+		"device-ip": ip, "port": port, "connection-last-update-time": logTime(now.Unix()),
+	}
+}
+
+func (e logEntry) of(c *agentpb.VPNConnection) logEntry {
+	e["connection-id"], e["common-name"], e["client-ip"] = c.Id, c.CommonName, c.ClientIp
+	e["connection-start-time"] = logTime(c.EstablishedUnix)
+	return e
+}
+
+func (e logEntry) String() string {
+	text, _ := json.Marshal(e) // it has only strings
+	return string(text)
+}
+
+func logTime(unix int64) string { return time.Unix(unix, 0).UTC().Format(time.DateTime) }
+
+// logLines returns the events of the connection log for one poll.
+func logLines(v *agentpb.ClientVPN, refused []refusal, began, ended []*agentpb.VPNConnection, now time.Time) (lines []string) {
+	for _, r := range refused {
+		e := newEntry(v, "connection-attempt", r.device, now)
+		e["connection-attempt-status"], e["connection-attempt-failure-reason"] = "failed", r.reason
+		lines = append(lines, e.String())
+	}
+	for _, c := range began {
+		e := newEntry(v, "connection-attempt", c.Device, now).of(c)
+		e["connection-attempt-status"] = "successful"
+		lines = append(lines, e.String())
+	}
+	for _, c := range ended {
+		e := newEntry(v, "connection-reset", c.Device, now).of(c)
+		e["connection-end-time"], e["connection-duration-seconds"] = logTime(c.EndedUnix), strconv.FormatInt(c.EndedUnix-c.EstablishedUnix, 10)
+		e["ingress-bytes"], e["egress-bytes"] = strconv.FormatInt(c.IngressBytes, 10), strconv.FormatInt(c.EgressBytes, 10)
+		lines = append(lines, e.String())
+	}
+	return lines
+}

@@ -1,0 +1,140 @@
+package clientvpn
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// maxRefusals bounds the refused attempts that are logged per poll. Anybody who reaches the port can cause them.
+const maxRefusals = 10
+
+// client is a connected client as OpenVPN describes it.
+type client struct {
+	number     int64 // OpenVPN's ID, which is unique in one process
+	commonName string
+	address    string // in the tunnel
+	device     string // address and port outside
+	since      int64
+	in, out    int64
+}
+
+// refusal is an attempt to connect with a certificate that was not accepted.
+type refusal struct{ device, reason string }
+
+// management is a connection to OpenVPN's management interface, which serves one connection at a time.
+type management struct {
+	conn  net.Conn
+	lines *bufio.Scanner
+
+	// Notifications arrive between the answers, and are collected until the next poll.
+	arriving *client
+	arrived  []client
+	refused  []refusal
+}
+
+func dialManagement(dir string) (*management, error) {
+	d, err := os.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer d.Close()
+	conn, err := net.Dial("unix", fmt.Sprintf("/proc/self/fd/%d/%s", d.Fd(), managementSocket)) // a socket's path must be short
+	if err != nil {
+		return nil, err
+	}
+	m := &management{conn: conn, lines: bufio.NewScanner(conn)}
+	if _, err := m.ask("log on"); err != nil {
+		conn.Close()
+		return nil, err
+	}
+	return m, nil
+}
+
+// ask sends a command and returns the lines of its answer. The answer to a failed command is its error line.
+func (m *management) ask(command string) (answer []string, err error) {
+	if err := m.conn.SetDeadline(time.Now().Add(5 * time.Second)); err != nil {
+		return nil, err
+	}
+	if _, err := io.WriteString(m.conn, command+"\n"); err != nil {
+		return nil, err
+	}
+	for len(answer) < 4*maxClients && m.lines.Scan() {
+		switch line := strings.ToValidUTF8(m.lines.Text(), "?"); {
+		case strings.HasPrefix(line, ">"):
+			m.notice(line)
+		case line == "END", strings.HasPrefix(line, "SUCCESS:"), strings.HasPrefix(line, "ERROR:"):
+			return append(answer, line), nil
+		default:
+			answer = append(answer, line)
+		}
+	}
+	return nil, fmt.Errorf("openvpn did not answer %q: %w", command, cmp.Or(m.lines.Err(), io.ErrUnexpectedEOF))
+}
+
+var verifyError = regexp.MustCompile(`^>LOG:\d+,\w*,([\d.]+:\d+) VERIFY ERROR: depth=\d+, error=([^:]+):`)
+
+// notice records a notification. A client that is gone before the next poll is known only from its notification.
+func (m *management) notice(line string) {
+	if match := verifyError.FindStringSubmatch(line); match != nil && len(m.refused) < maxRefusals {
+		m.refused = append(m.refused, refusal{device: match[1], reason: match[2]})
+	}
+	if id, ok := strings.CutPrefix(line, ">CLIENT:ESTABLISHED,"); ok {
+		m.arriving = &client{number: number(id)}
+	}
+	variable, ok := strings.CutPrefix(line, ">CLIENT:ENV,")
+	if !ok || m.arriving == nil {
+		return
+	}
+	switch name, value, _ := strings.Cut(variable, "="); name {
+	case "common_name":
+		m.arriving.commonName = value
+	case "ifconfig_pool_remote_ip":
+		m.arriving.address = value
+	case "trusted_ip":
+		m.arriving.device = value + m.arriving.device
+	case "trusted_port":
+		m.arriving.device += ":" + value
+	case "time_unix":
+		m.arriving.since = number(value)
+	case "END":
+		m.arrived, m.arriving = append(m.arrived, *m.arriving), nil
+	}
+}
+
+// clients returns the clients that have an address in the tunnel.
+func (m *management) clients() (out []client, err error) {
+	lines, err := m.ask("status 3")
+	for _, line := range lines {
+		// OpenVPN replaces tabs and line ends in the names of certificates.
+		if f := strings.Split(line, "\t"); f[0] == "CLIENT_LIST" && len(f) > 10 && f[3] != "" {
+			out = append(out, client{
+				commonName: f[1], device: f[2], address: f[3], in: number(f[5]), out: number(f[6]), since: number(f[8]), number: number(f[10]),
+			})
+		}
+	}
+	return out, err
+}
+
+// disconnect tells a client to go, and ends its session a few seconds later. A client that is already gone is no error.
+func (m *management) disconnect(number int64, reconnect bool) error {
+	message := "HALT"
+	if reconnect {
+		message = "RESTART"
+	}
+	_, err := m.ask(fmt.Sprintf("client-kill %d %s", number, message))
+	return err
+}
+
+// number returns zero for text that is not a number.
+func number(text string) int64 {
+	n, _ := strconv.ParseInt(text, 10, 64)
+	return n
+}
