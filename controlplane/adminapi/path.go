@@ -20,7 +20,7 @@ type Path struct {
 	// Interfaces are those that the walk meets, by id, and the hosts that they are on.
 	Interfaces map[string]*model.Interface
 	Hosts      map[string]string
-	// NAT are the interfaces of NAT gateways, by the gateways' ids.
+	// NAT are the interfaces of NAT gateways and of a Client VPN endpoint, by their owners' ids.
 	NAT map[string]string
 	// Balanced is set if the walk ends at a network load balancer or a PrivateLink endpoint.
 	Balanced *Balanced `json:",omitempty"`
@@ -53,6 +53,9 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	for _, o := range out.Result.Obstacles {
 		hops = append(hops, o.Hop)
 	}
+	if n := lifecycle.VPNServer(v, q.Source); n != nil {
+		out.NAT[q.Source], out.Hosts[q.Source] = n.Interface, n.Host
+	}
 	for _, h := range hops {
 		if g := store.NATGateways.Get(v, h.ID); g != nil {
 			out.NAT[h.ID] = g.Interface
@@ -72,6 +75,9 @@ func hostOf(v store.Reader, i *model.Interface) string {
 	for g := range store.NATGateways.By(v, "interface", i.ID) {
 		return g.Host
 	}
+	for n := range store.ClientVPNNodes.By(v, "interface", i.ID) {
+		return n.Host
+	}
 	if instance := store.Instances.Get(v, i.Instance); i.Instance != "" && instance != nil {
 		if b := lifecycle.Boot(v, instance); b != nil {
 			return b.Host
@@ -84,6 +90,8 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 	in := r.URL.Query()
 	if address, err := netip.ParseAddr(in.Get("from")); err == nil {
 		q.Header.Source = address.Unmap().WithZone("")
+	} else if strings.HasPrefix(in.Get("from"), "cvpn-endpoint-") { // such an endpoint can only be a source
+		q.Source = in.Get("from")
 	} else if q.Source, err = pathEnd(v, in.Get("from")); err != nil {
 		return q, err
 	}

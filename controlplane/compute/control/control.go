@@ -64,6 +64,7 @@ func (c *Control) loops() []reconcile.Loop {
 		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
 		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
 		{Name: "VPC endpoint node", Keys: keysOf(store.EndpointNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "Client VPN target network", Keys: keysOf(store.ClientVPNNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
 		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),

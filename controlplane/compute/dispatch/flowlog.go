@@ -10,10 +10,14 @@ import (
 // subnets or their VPCs.
 func (a *assigner) flowLogs(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
-		for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
-			for f := range store.FlowLogs.By(a.r, "resource", resource) {
-				a.needs["flowlog "+f.ID] = true
-			}
+		a.flowLogsOf(n)
+	}
+}
+
+func (a *assigner) flowLogsOf(n *model.Interface) {
+	for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
+		for f := range store.FlowLogs.By(a.r, "resource", resource) {
+			a.needs["flowlog "+f.ID] = true
 		}
 	}
 }

@@ -65,17 +65,24 @@ func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *ag
 		}
 		i, group, stream = store.Instances.Get(v, n.Instance), f.LogGroup, n.ID+"-"+strings.ToLower(f.Traffic)
 	}
+	if vpnNodeOf(v, m) != nil {
+		return s.keepVPNLines(ctx, v, host, m, group, stream)
+	}
 	if i == nil || s.Lines == nil {
 		return nil
 	}
 	if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
 		return nil
 	}
+	return s.Lines(ctx, s.DB, i.Owned, group, stream, logEvents(m))
+}
+
+func logEvents(m *agentpb.Measurement) []model.LogEvent {
 	lines := make([]model.LogEvent, len(m.Lines))
 	for n, text := range m.Lines {
 		lines[n] = model.LogEvent{At: m.AtUnixMilli, Message: text}
 	}
-	return s.Lines(ctx, s.DB, i.Owned, group, stream, lines)
+	return lines
 }
 
 // measured returns the namespaces and dimensions that a measurement counts for: none if the state does not have the thing on that host.

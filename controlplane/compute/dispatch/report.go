@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -68,6 +69,10 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		})
 	}
 	for _, n := range r.Nodes {
+		if ids.Valid(ids.ClientVPNAssoc, n.Id) {
+			out = append(out, func(tx *store.Tx) error { return lifecycle.ReportVPN(tx, host, n.Id, n.Failure) })
+			continue
+		}
 		out = append(out, func(tx *store.Tx) error { return balancing.ReportNode(tx, host, nodeReport(n)) })
 	}
 	for _, t := range r.Templates {

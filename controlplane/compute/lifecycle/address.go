@@ -69,7 +69,8 @@ func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 // publicFree reports whether no interface has a public address now, no account keeps it, and no
 // guest that the state does not know runs with it.
 func publicFree(tx *store.Tx, a netip.Addr) bool {
-	return store.Strays.First(tx, "public", a.String()) == nil && store.Interfaces.First(tx, "public", a.String()) == nil && store.ElasticIPs.First(tx, "public", a.String()) == nil
+	return !store.ClientVPNEndpoints.Has(tx, "public", a.String()) &&
+		store.Strays.First(tx, "public", a.String()) == nil && store.Interfaces.First(tx, "public", a.String()) == nil && store.ElasticIPs.First(tx, "public", a.String()) == nil
 }
 
 // ReleasePublicAddress takes back an address that AssignPublicAddress gave. An Elastic IP

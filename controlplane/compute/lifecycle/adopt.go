@@ -136,7 +136,8 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 		}
 		other, eip := store.Interfaces.First(tx, "public", public.String()), store.ElasticIPs.First(tx, "public", public.String())
 		switch {
-		case other != nil && other.ID != n.ID, eip != nil && eip.Interface != n.ID && (eip.Interface != "" || eip.Account != n.Account):
+		case store.ClientVPNEndpoints.Has(tx, "public", public.String()),
+			other != nil && other.ID != n.ID, eip != nil && eip.Interface != n.ID && (eip.Interface != "" || eip.Account != n.Account):
 			notes = append(notes, fmt.Sprintf("%s: its public address %s is now used by another resource", n.ID, public))
 			*public = netip.Addr{}
 		case eip != nil && eip.Interface == "":

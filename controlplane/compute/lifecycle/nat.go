@@ -23,11 +23,14 @@ func Boxes(id string) *store.Table[model.NATGateway] {
 	if ids.Valid(ids.EndpointNode, id) {
 		return store.EndpointNodes
 	}
+	if ids.Valid(ids.ClientVPNAssoc, id) {
+		return store.ClientVPNNodes
+	}
 	return store.NATGateways
 }
 
 // BoxTables are all tables that Boxes returns.
-var BoxTables = []*store.Table[model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes, store.EndpointNodes}
+var BoxTables = []*store.Table[model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes, store.EndpointNodes, store.ClientVPNNodes}
 
 // BoxOf returns the row of BoxTables that has an interface, or nil.
 func BoxOf(r store.Reader, eni string) *model.NATGateway {
@@ -48,6 +51,9 @@ const NATShown = time.Hour
 // can; else the one of the zone that does least of this; empty if none can. A NAT gateway
 // takes no capacity.
 func natHost(r store.Reader, n *model.NATGateway, now time.Time) string {
+	if n.ClientVPN != "" {
+		return vpnHost(r, n)
+	}
 	if n.Balancer != "" {
 		return nodeHost(r, n, nil, now)
 	}

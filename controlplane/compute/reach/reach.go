@@ -74,6 +74,7 @@ func refused(code, id string) model.Reachability {
 type end struct {
 	eni     *model.Interface
 	gateway *model.InternetGateway
+	vpn     *model.ClientVPNEndpoint // with eni: the clients of this endpoint
 }
 
 // find returns what an id stands for, or the code of why there is nothing.
@@ -88,6 +89,8 @@ func find(r store.Reader, id string) (end, string) {
 			return end{}, "UNASSOCIATED_COMPONENT"
 		}
 		return end{gateway: g}, ""
+	case strings.HasPrefix(id, "cvpn-endpoint-"):
+		return vpnEnd(r, id)
 	case strings.HasPrefix(id, "eni-"):
 		if i := store.Interfaces.Get(r, id); i != nil {
 			return interfaceEnd(i)

@@ -35,7 +35,7 @@ func (w *walker) run(from end, h model.Header) model.Reachability {
 	if from.gateway != nil {
 		done = w.enter(from.gateway, h)
 	} else {
-		done = w.leave(from.eni, h, from.eni)
+		done = (from.vpn == nil || w.throughVPN(from, h)) && w.leave(from.eni, h, from.eni)
 	}
 	if done {
 		done = w.back()
@@ -99,7 +99,7 @@ func (w *walker) leave(i *model.Interface, h model.Header, origin *model.Interfa
 		return w.stop("ENI_SOURCE_DEST_CHECK_RESTRICTION", at(i, h))
 	}
 	w.hop(at(i, h))
-	if i.Kind == "" && !w.groups(i, h, true, nil) {
+	if (i.Kind == "" || i.Kind == model.KindClientVPN) && !w.groups(i, h, true, nil) {
 		return false
 	}
 	subnet := store.Subnets.Get(w.r, i.Subnet)

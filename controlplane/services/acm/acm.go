@@ -99,11 +99,14 @@ func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm
 	return &acm.ImportCertificateResponse{CertificateArn: &x.ID}, store.Certificates.Put(c.Tx, x)
 }
 
-// users returns the load balancers that have a certificate.
+// users returns the load balancers and Client VPN endpoints that have a certificate.
 func users(r store.Reader, id string) []string {
 	out := []string{}
 	for l := range store.Listeners.By(r, "certificate", id) {
 		out = append(out, l.Balancer)
+	}
+	for e := range store.ClientVPNEndpoints.By(r, "certificate", id) {
+		out = append(out, e.ARNOf("ec2", "client-vpn-endpoint/"+e.ID))
 	}
 	return slices.Compact(out)
 }

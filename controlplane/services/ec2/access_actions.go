@@ -141,6 +141,26 @@ var access = map[string]string{
 	"ModifyVpcBlockPublicAccessExclusion": "vpc-block-public-access-exclusion",
 	"DeleteVpcBlockPublicAccessExclusion": "vpc-block-public-access-exclusion",
 
+	// Client VPN.
+	"CreateClientVpnEndpoint":                        "+client-vpn-endpoint security-group vpc",
+	"ModifyClientVpnEndpoint":                        "client-vpn-endpoint security-group vpc",
+	"DeleteClientVpnEndpoint":                        "client-vpn-endpoint",
+	"AssociateClientVpnTargetNetwork":                "client-vpn-endpoint subnet",
+	"DisassociateClientVpnTargetNetwork":             "client-vpn-endpoint",
+	"DescribeClientVpnTargetNetworks":                "client-vpn-endpoint",
+	"ApplySecurityGroupsToClientVpnTargetNetwork":    "client-vpn-endpoint security-group vpc",
+	"AuthorizeClientVpnIngress":                      "client-vpn-endpoint",
+	"RevokeClientVpnIngress":                         "client-vpn-endpoint",
+	"DescribeClientVpnAuthorizationRules":            "client-vpn-endpoint",
+	"CreateClientVpnRoute":                           "client-vpn-endpoint subnet",
+	"DeleteClientVpnRoute":                           "client-vpn-endpoint subnet",
+	"DescribeClientVpnRoutes":                        "client-vpn-endpoint",
+	"DescribeClientVpnConnections":                   "client-vpn-endpoint",
+	"TerminateClientVpnConnections":                  "client-vpn-endpoint",
+	"ExportClientVpnClientConfiguration":             "client-vpn-endpoint",
+	"ImportClientVpnClientCertificateRevocationList": "client-vpn-endpoint",
+	"ExportClientVpnClientCertificateRevocationList": "client-vpn-endpoint",
+
 	// Placement.
 	"AllocateHosts":               "+dedicated-host",
 	"ReleaseHosts":                "dedicated-host",

@@ -29,6 +29,8 @@ func (r *accessOf) changeKeys(in wire.Input) {
 	case *gen.ModifyInstanceCreditSpecificationRequest:
 		r.creditKeys(in)
 		return
+	case *gen.ModifyClientVpnEndpointRequest:
+		r.modifiedClientVPNKeys(in)
 	case *gen.ModifyVolumeRequest:
 		r.modifiedVolumeKeys(in)
 	case *gen.ModifySnapshotAttributeRequest:
@@ -75,7 +77,7 @@ var attributeOf = map[string]string{
 	"AllocationId": "", "CapacityReservationId": "", "ExclusionId": "", "FleetId": "", "HostIds": "", "ImageId": "", "InstanceId": "",
 	"LaunchTemplateId": "", "LaunchTemplateName": "", "NetworkInterfaceId": "", "PrefixListId": "", "SnapshotId": "",
 	"SpotFleetRequestId": "", "SubnetId": "", "VolumeId": "", "VpcEndpointId": "", "VpcId": "", "VpcPeeringConnectionId": "",
-	"ModifySecurityGroupRules.GroupId": "", "ServiceId": "",
+	"ModifySecurityGroupRules.GroupId": "", "ServiceId": "", "ClientVpnEndpointId": "",
 }
 
 // attributeKeys sets ec2:Attribute to the name of each attribute that a request changes, and ec2:Attribute/NAME to its

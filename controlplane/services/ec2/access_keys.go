@@ -22,6 +22,8 @@ var unsetKeys = map[string]string{
 	"ec2:VpceSupportedRegion":            "an endpoint service supports only its own region",
 	"ec2:VpceServicePrivateDnsName":      "endpoint services have no private DNS names",
 	"ec2:VpcePrivateDns*":                "these options are for VPC Lattice endpoints, which are not supported",
+	"ec2:DirectoryArn":                   "Client VPN endpoints authenticate only with certificates",
+	"ec2:SamlProviderArn":                "Client VPN endpoints authenticate only with certificates",
 	"ec2:ProductCode":                    "images have no product codes",
 	"ec2:ManagedResourceOperator":        "no service provider manages resources in an account",
 	"ec2:CapacityReservationFleet":       "Capacity Reservation Fleets are not supported",
@@ -107,6 +109,7 @@ type describer func(r *accessOf, id string, k conditionKeys)
 
 var describers = map[string]describer{
 	"capacity-reservation":   ofOwn(store.CapacityReservations, (*accessOf).reservationKeys),
+	"client-vpn-endpoint":    ofOwn(store.ClientVPNEndpoints, (*accessOf).clientVPNKeys),
 	"dedicated-host":         ofOwn(store.DedicatedHosts, (*accessOf).hostKeys),
 	"image":                  (*accessOf).describeImage,
 	"instance":               ofOwn(store.Instances, (*accessOf).instanceKeys),

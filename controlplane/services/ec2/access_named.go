@@ -72,6 +72,10 @@ func (r *accessOf) indirectIDs(in wire.Input) (out []string) {
 		}
 	case *gen.CreateNetworkInterfaceRequest:
 		out = r.defaultGroup(in.SubnetId, in.Groups)
+	case *gen.CreateClientVpnEndpointRequest:
+		out = r.defaultVPNGroup("", in.VpcId, in.SecurityGroupIds)
+	case *gen.ModifyClientVpnEndpointRequest:
+		out = r.defaultVPNGroup(ptr.Val(in.ClientVpnEndpointId), in.VpcId, in.SecurityGroupIds)
 	case *gen.CreateInstanceConnectEndpointRequest:
 		out = r.defaultGroup(in.SubnetId, in.SecurityGroupIds)
 	case *gen.CreateVpcEndpointRequest:

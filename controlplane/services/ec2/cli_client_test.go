@@ -36,7 +36,8 @@ func TestEveryActionByCLI(t *testing.T) {
 	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
+	values := append(c.clientVPNValues(t), "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
+	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", values...)
 	for i := range store.Instances.List(c.db.Stale()) {
 		if i.RebootCount != 1 {
 			t.Errorf("%s was rebooted %d times", i.ID, i.RebootCount) // no answer shows it

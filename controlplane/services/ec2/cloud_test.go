@@ -74,7 +74,7 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int, change
 	for _, change := range changes {
 		change(&deps)
 	}
-	env := kit.Install(kit.Env{Keys: sealing}, ec2.With(deps), iam.New, sts.New)
+	env := kit.Install(kit.Env{Keys: sealing, Command: oneVPNConnection}, ec2.With(deps), iam.New, sts.New)
 	c.reg, c.market = env.Registry, env.Loops()[0]
 	c.update(func(tx *store.Tx) error {
 		for _, account := range []string{me, other} {

@@ -70,6 +70,7 @@ var taggables = []resource.Taggable{
 	resource.InternetGateways.Taggable(),
 	resource.VPNGateways.Taggable(),
 	resource.CustomerGateways.Taggable(),
+	resource.ClientVPNEndpoints.Taggable(),
 	resource.PublicAccessExclusions.Taggable(),
 	resource.KeyPairs.Taggable(),
 	resource.NetworkACLs.Taggable(),

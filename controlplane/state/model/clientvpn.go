@@ -37,6 +37,15 @@ type ClientVPNEndpoint struct {
 	Tags    Tags
 }
 
+// KindClientVPN is the Kind of the network interfaces of target networks.
+const KindClientVPN = "client_vpn"
+
+// The kinds of the hops at a Client VPN endpoint. Their Route.Destination is the block of the route or rule that decides.
+const (
+	HopClientVPNRoute = "client-vpn-route"
+	HopClientVPNRule  = "client-vpn-authorization"
+)
+
 // ClientVPNRule is an authorization rule. It lets all clients reach a block of addresses.
 type ClientVPNRule struct {
 	Destination netip.Prefix

@@ -89,6 +89,9 @@ func ec2Rows(w *world) {
 			store.PrefixLists.Put(tx, &model.PrefixList{ID: id("pl", "PrefixListId"), Owned: own, Tags: tags}),
 			store.VPCEndpoints.Put(tx, &model.VPCEndpoint{ID: id("vpce", "VpcEndpointId"), Owned: own, Tags: tags, VPC: vpc, Service: "ssm"}),
 			store.VPCEndpointServices.Put(tx, &model.VPCEndpointService{ID: id(ids.EndpointService, "ServiceId"), Owned: own, Tags: tags}),
+			store.ClientVPNEndpoints.Put(tx, &model.ClientVPNEndpoint{
+				ID: id(ids.ClientVPN, "ClientVpnEndpointId"), Owned: own, Tags: tags, ServerCertificate: "server", ClientAuthority: "client", LogGroup: "vpn",
+			}),
 			store.FlowLogs.Put(tx, &model.FlowLog{ID: id("fl", "FlowLogId"), Owned: own, Tags: tags}),
 			store.InsightsPaths.Put(tx, &model.InsightsPath{ID: id("nip", "NetworkInsightsPathId"), Owned: own, Tags: tags}),
 			store.InsightsAnalyses.Put(tx, &model.InsightsAnalysis{ID: id("nia", "NetworkInsightsAnalysisId"), Owned: own, Tags: tags}),
@@ -144,7 +147,7 @@ func ec2Resources(w *world) {
 	all := []string{key, group}
 	for _, member := range strings.Fields(`LaunchTemplateId InstanceId NetworkInterfaceId GroupId VolumeId CapacityReservationId RouteTableId NetworkAclId
 		SecurityGroupRuleId FleetId SpotFleetRequestId ImageId SubnetId VpcId SnapshotId VpcPeeringConnectionId HostId AllocationId NatGatewayId
-		InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId ServiceId VpcEndpointId`) {
+		ClientVpnEndpointId InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId ServiceId VpcEndpointId`) {
 		all = append(all, v[member])
 	}
 	tags := []*gen.Tag{{Key: new("team"), Value: new("a")}}
@@ -152,6 +155,7 @@ func ec2Resources(w *world) {
 	w.extra["CreateTags"] = []wire.Input{&gen.CreateTagsRequest{Resources: all, Tags: tags}}
 	w.extra["DeleteTags"] = []wire.Input{&gen.DeleteTagsRequest{Resources: all, Tags: tags}}
 	w.extra["CreateFlowLogs"] = []wire.Input{&gen.CreateFlowLogsRequest{ResourceIds: all}}
+	w.set(map[string]string{"TargetVpcSubnetId": v["SubnetId"]})
 	w.set(map[string]string{"ResourceType": "", "DisassociateAddress.PublicIp": "100.127.0.200"}) // tags without a type apply to all types
 }
 

@@ -4,11 +4,13 @@
 package vpc
 
 import (
+	"context"
 	"net/netip"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // Deps is what the network actions need besides the store, the regions and the quotas.
@@ -19,6 +21,8 @@ type Deps struct {
 	IPv6Pool netip.Prefix
 	// InstanceLimits returns the limits of an instance type, or nil if the type is not on offer.
 	InstanceLimits func(instanceType string) *InstanceLimits
+	// Command sends a command to a host and waits for the reply. It is nil in a cloud without hosts.
+	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 }
 
 // InstanceLimits are the network limits of an instance type.
@@ -50,6 +54,7 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerVPNGateways(r)
 	a.registerLANs(r)
 	a.registerCustomerGateways(r)
+	a.registerClientVPN(r)
 	a.registerPublicAccess(r)
 	a.registerNATGateways(r)
 	a.registerConnectEndpoints(r)

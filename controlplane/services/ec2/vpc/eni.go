@@ -180,7 +180,7 @@ const kindConnect = "ec2_instance_connect_endpoint"
 const kindALB, kindNLB = "load_balancer", "network_load_balancer"
 
 func interfaceType(i *model.Interface) string {
-	if i.Kind == "" || i.Kind == kindALB {
+	if i.Kind == "" || i.Kind == kindALB || i.Kind == model.KindClientVPN {
 		return "interface"
 	}
 	return i.Kind

@@ -73,6 +73,7 @@ func Quotas() []quota.Quota {
 	return []quota.Quota{
 		quotaVPCs, quotaBlocks, quotaSubnets, quotaRouteTables, quotaRoutes, quotaGateways, quotaEgressGateways, quotaNATGateways,
 		quotaVPNGateways, quotaCustomerGateways, quotaExclusions, quotaIPv6Blocks, quotaIPv6Reservations,
+		quotaClientVPNs, quotaClientVPNRules, quotaClientVPNRoutes,
 		quotaConnectEndpoints, AddressesQuota, quotaPeerings, quotaPendingPeerings,
 	}
 }

@@ -26,6 +26,10 @@ func QuotaUsage() map[string]resource.Usage {
 			return resource.Count(store.Peerings.By(r, "account", owner.Account), isPending)
 		},
 
+		quotaClientVPNs.Name:      resource.Total(store.ClientVPNEndpoints, nil),
+		quotaClientVPNRules.Name:  resource.Highest(store.ClientVPNEndpoints, func(_ store.Reader, e *model.ClientVPNEndpoint) int { return len(e.Rules) }),
+		quotaClientVPNRoutes.Name: resource.Highest(store.ClientVPNEndpoints, vpnRoutesUsed),
+
 		quotaSubnets.Name:            perVPC(store.Subnets, nil),
 		quotaRouteTables.Name:        perVPC(store.RouteTables, nil),
 		quotaGroups.Name:             perVPC(store.SecurityGroups, nil),

@@ -97,7 +97,7 @@ func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupReq
 	if g.Name == defaultGroupName {
 		return nil, apierr.New("CannotDelete", "the specified group: \"%s\" name: \"%s\" cannot be deleted by a user", g.ID, g.Name)
 	}
-	if store.Interfaces.Has(c, "group", g.ID) {
+	if store.Interfaces.Has(c, "group", g.ID) || store.ClientVPNEndpoints.Has(c, "group", g.ID) {
 		return nil, apierr.New("DependencyViolation", "resource %s has a dependent object", g.ID)
 	}
 	for r := range store.SecurityRules.By(c, "source", g.ID) {

@@ -93,6 +93,7 @@ func dependency(noun, id string) error {
 // vpcInUse reports whether a VPC has anything that is not its own from the start.
 func vpcInUse(r store.Reader, v *model.VPC) bool {
 	if store.Subnets.Has(r, "vpc", v.ID) || store.Interfaces.Has(r, "vpc", v.ID) || store.VPCEndpoints.Has(r, "vpc", v.ID) ||
+		store.ClientVPNEndpoints.Has(r, "vpc", v.ID) ||
 		store.InternetGateways.Has(r, "vpc", v.ID) || store.EgressOnlyGateways.Has(r, "vpc", v.ID) || store.VPNGateways.Has(r, "vpc", v.ID) {
 		return true
 	}

@@ -18,6 +18,11 @@ var (
 	}
 )
 
+// ClientVPNEndpoints is the resource type of Client VPN endpoints.
+var ClientVPNEndpoints = NewType("client-vpn-endpoint",
+	IDKind{ids.ClientVPN, "InvalidClientVpnEndpointId.NotFound", "InvalidClientVpnEndpointId.NotFound", "Client VPN endpoint", false},
+	store.ClientVPNEndpoints)
+
 // LocalGatewayKind is the id kind of the local gateways that stand for LANs.
 var LocalGatewayKind = IDKind{ids.LocalGateway, "InvalidLocalGatewayID.Malformed", "InvalidLocalGatewayID.NotFound", "localGateway ID", false}
 

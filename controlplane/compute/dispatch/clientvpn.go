@@ -1,0 +1,61 @@
+package dispatch
+
+import (
+	"context"
+
+	"github.com/micacloud/mica/controlplane/compute/clientvpn"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// clientVPN describes the server of a target network, and needs the flow logs of its interface. It returns nil for other
+// boxes, and for a target network that is being removed.
+func (a *assigner) clientVPN(node *model.NATGateway, n *model.Interface) *agentpb.ClientVPN {
+	if node.ClientVPN == "" || !works(node) {
+		return nil
+	}
+	e := store.ClientVPNEndpoints.Get(a.r, node.ClientVPN)
+	if e == nil {
+		return nil
+	}
+	a.flowLogsOf(n)
+	out := &agentpb.ClientVPN{
+		Id: e.ID, Address: e.Address.String(), Protocol: e.Protocol, Port: int32(e.Port), Clients: e.Clients.String(),
+		Routes: texts(e.RoutesThrough(node.Subnet)), Authorized: texts(e.Authorized()),
+		SplitTunnel: e.SplitTunnel, DnsServers: texts(e.DNSServers), Banner: e.Banner,
+		ClientAuthorities: clientvpn.PEM(clientvpn.Authorities(store.Certificates.Get(a.r, e.ClientAuthority))),
+		Revocations:       []byte(e.Revocations),
+		SessionSeconds:    int32(e.SessionHours * 3600), DisconnectOnTimeout: e.DisconnectOnTimeout,
+		LogConnections: e.LogGroup != "", Account: e.Account, Region: e.Region, ZoneId: model.ZoneID(n.Zone),
+	}
+	if c := store.Certificates.Get(a.r, e.ServerCertificate); c != nil && !store.Closed(c.Key) {
+		out.Certificate, out.Key = []byte(c.Leaf+c.Chain), []byte(c.Key)
+	}
+	return out
+}
+
+// vpnNodeOf returns the target network whose connection log or flow log a measurement has, or nil.
+func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NATGateway {
+	if m.FlowLog != "" {
+		return store.ClientVPNNodes.First(r, "interface", m.Of)
+	}
+	return store.ClientVPNNodes.Get(r, m.Of)
+}
+
+// keepVPNLines writes a target network's lines, if the state has its server on the host. A flow log's lines come with
+// their group and stream.
+func (s *Server) keepVPNLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement, group, stream string) error {
+	node := vpnNodeOf(v, m)
+	e := store.ClientVPNEndpoints.Get(v, node.ClientVPN)
+	if e == nil || node.Host != host || s.Lines == nil {
+		return nil
+	}
+	if m.FlowLog == "" {
+		group, stream = e.LogGroup, e.LogStream
+	}
+	if group == "" {
+		return nil
+	}
+	return s.Lines(ctx, s.DB, e.Owned, group, stream, logEvents(m))
+}

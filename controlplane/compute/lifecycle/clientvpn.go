@@ -1,0 +1,79 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// VPNNodes returns the target networks of a Client VPN endpoint, except those that are being removed. The first is the
+// oldest, and runs the server.
+func VPNNodes(r store.Reader, endpoint string) []*model.NATGateway {
+	all := slices.Collect(store.ClientVPNNodes.By(r, "endpoint", endpoint))
+	all = slices.DeleteFunc(all, func(n *model.NATGateway) bool { return !natWorks(n) })
+	slices.SortFunc(all, func(a, b *model.NATGateway) int { return cmp.Or(a.Created.Compare(b.Created), cmp.Compare(a.ID, b.ID)) })
+	return all
+}
+
+// VPNServer returns the target network that runs an endpoint's server, or nil if the endpoint has no target network.
+func VPNServer(r store.Reader, endpoint string) *model.NATGateway {
+	if nodes := VPNNodes(r, endpoint); len(nodes) > 0 {
+		return nodes[0]
+	}
+	return nil
+}
+
+// vpnHost returns the host for a target network. It is "" if the target network stands by, or no host can run the server.
+// Any host of the region is acceptable. A move disconnects the clients, so a server never leaves a working host.
+func vpnHost(r store.Reader, n *model.NATGateway) string {
+	subnet := store.Subnets.Get(r, n.Subnet)
+	if server := VPNServer(r, n.ClientVPN); server == nil || server.ID != n.ID || subnet == nil {
+		return ""
+	}
+	suitable := func(h *model.Host) bool {
+		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureClientVPN)
+	}
+	if suitable(store.Hosts.Get(r, n.Host)) {
+		return n.Host
+	}
+	penalty := map[bool]int{true: 1}
+	best, least := "", []int(nil)
+	for h := range store.Hosts.List(r) {
+		if !suitable(h) {
+			continue
+		}
+		cost := []int{penalty[h.Cordoned], penalty[h.Zone != subnet.Zone], store.ClientVPNNodes.Count(r, "host", h.ID)}
+		if best == "" || slices.Compare(cost, least) < 0 {
+			best, least = h.ID, cost
+		}
+	}
+	return best
+}
+
+// ReconcileVPN gives a host to the target network that runs an endpoint's server, and to no other.
+func ReconcileVPN(tx *store.Tx, endpoint string) error {
+	for _, n := range VPNNodes(tx, endpoint) {
+		if err := ReconcileNAT(tx, n.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ReportVPN records that a host runs a server, or why it does not. The report of a former host changes nothing.
+func ReportVPN(tx *store.Tx, host, id, failure string) error {
+	n := store.ClientVPNNodes.Get(tx, id)
+	if n == nil || n.Host != host || !natWorks(n) {
+		return nil
+	}
+	next := *n
+	if next.Failure.Message = failure; failure == "" {
+		next.State = model.NATAvailable
+	}
+	if next.State == n.State && next.Failure == n.Failure {
+		return nil
+	}
+	return store.ClientVPNNodes.Put(tx, &next)
+}

@@ -1,0 +1,264 @@
+package vpc
+
+import (
+	"fmt"
+	"net/netip"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/clientvpn"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// The quotas of Client VPN: AWS Client VPN administrator guide, "AWS Client VPN quotas".
+var (
+	quotaClientVPNs = quota.Quota{
+		Name: "client-vpn-endpoints-per-region", Default: 5, Error: "ClientVpnEndpointLimitExceeded", Noun: "Client VPN endpoints",
+		AWS: "ec2", Title: "Client VPN endpoints per Region",
+	}
+	quotaClientVPNRules = quota.Quota{
+		Name: "rules-per-client-vpn-endpoint", Default: 200, Error: "ClientVpnAuthorizationRuleLimitExceeded", Noun: "authorization rules",
+		AWS: "ec2", Title: "Authorization rules per Client VPN endpoint",
+	}
+	quotaClientVPNRoutes = quota.Quota{
+		Name: "routes-per-client-vpn-network", Default: 100, Error: "ClientVpnRouteLimitExceeded", Noun: "routes of the target network",
+		AWS: "ec2", Title: "Routes per Client VPN target network association",
+	}
+)
+
+const certificateAuthentication = "certificate-authentication"
+
+func (a *API) registerClientVPN(r *wire.Registry[*action.Call]) {
+	reads := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: resource.ClientVPNEndpoints.Name} }
+	writes := func(name string) wire.Spec { s := reads(name); s.Mutates = true; return s }
+	create, connections := writes("CreateClientVpnEndpoint"), reads("DescribeClientVpnConnections")
+	create.Partial = "only certificate authentication and IPv4"
+	connections.Hosts, connections.Partial = true, "packets are not counted"
+
+	wire.Handle(r, create, a.createClientVPN)
+	wire.Check(r, create.Name, checkCreateClientVPN)
+	wire.Handle(r, reads("DescribeClientVpnEndpoints"), a.describeClientVPNs)
+	wire.Handle(r, writes("ModifyClientVpnEndpoint"), a.modifyClientVPN)
+	wire.Handle(r, writes("DeleteClientVpnEndpoint"), a.deleteClientVPN)
+
+	wire.Handle(r, writes("AssociateClientVpnTargetNetwork"), a.associateTargetNetwork)
+	wire.Handle(r, reads("DescribeClientVpnTargetNetworks"), a.describeTargetNetworks)
+	wire.Handle(r, writes("DisassociateClientVpnTargetNetwork"), a.disassociateTargetNetwork)
+	wire.Handle(r, writes("ApplySecurityGroupsToClientVpnTargetNetwork"), a.applyClientVPNGroups)
+
+	wire.Handle(r, writes("AuthorizeClientVpnIngress"), a.authorizeClientVPN)
+	wire.Handle(r, reads("DescribeClientVpnAuthorizationRules"), a.describeClientVPNRules)
+	wire.Handle(r, writes("RevokeClientVpnIngress"), a.revokeClientVPN)
+	wire.Handle(r, writes("CreateClientVpnRoute"), a.createClientVPNRoute)
+	wire.Handle(r, reads("DescribeClientVpnRoutes"), a.describeClientVPNRoutes)
+	wire.Handle(r, writes("DeleteClientVpnRoute"), a.deleteClientVPNRoute)
+
+	wire.Handle(r, connections, a.describeClientVPNConnections)
+	wire.HandlePrepared(r, writes("TerminateClientVpnConnections"), a.endVPNConnections, terminateVPNConnections)
+	wire.Handle(r, reads("ExportClientVpnClientConfiguration"), exportClientConfiguration)
+	wire.Handle(r, writes("ImportClientVpnClientCertificateRevocationList"), importRevocations)
+	wire.Handle(r, reads("ExportClientVpnClientCertificateRevocationList"), exportRevocations)
+}
+
+// clientVPN returns a copy of one of the caller's endpoints. Its slices are still the row's.
+func clientVPN(c *action.Call, id *string) (*model.ClientVPNEndpoint, error) {
+	e, err := resource.ClientVPNEndpoints.Require(c, *id)
+	if err != nil {
+		return nil, err
+	}
+	return new(*e), nil
+}
+
+func invalidVPNValue(format string, args ...any) error {
+	return apierr.New("InvalidParameterValue", format, args...)
+}
+
+func checkCreateClientVPN(in *gen.CreateClientVpnEndpointRequest) error {
+	for _, o := range in.AuthenticationOptions {
+		if kind := ptr.Or(o.Type, certificateAuthentication); kind != certificateAuthentication {
+			return apierr.New("Unsupported", "The authentication type %s is not supported. Use %s.", kind, certificateAuthentication)
+		}
+	}
+	if len(in.AuthenticationOptions) != 1 || ClientAuthorityOf(in) == "" {
+		return invalidVPNValue("Specify one authentication option, with the type %s and a ClientRootCertificateChainArn.", certificateAuthentication)
+	}
+	if _, err := parseClientBlock(*in.ClientCidrBlock); err != nil {
+		return err
+	}
+	return resource.CheckTagSpecs(in.TagSpecifications, resource.ClientVPNEndpoints.Name)
+}
+
+// ClientAuthorityOf returns the ARN of the certificate that a request authenticates clients with, or "".
+func ClientAuthorityOf(in *gen.CreateClientVpnEndpointRequest) string {
+	if len(in.AuthenticationOptions) == 0 {
+		return ""
+	}
+	return ptr.Val(ptr.Val(ptr.Val(in.AuthenticationOptions[0]).MutualAuthentication).ClientRootCertificateChainArn)
+}
+
+// parseClientBlock accepts the sizes that EC2 accepts.
+func parseClientBlock(text string) (netip.Prefix, error) {
+	block, err := parseBlock("ClientCidrBlock", text)
+	if err != nil {
+		return block, err
+	}
+	if block.Bits() < 12 || block.Bits() > 22 {
+		return block, invalidVPNValue("The client CIDR block must have a size from /12 to /22.")
+	}
+	for _, reserved := range noVPC {
+		if reserved.Overlaps(block) {
+			return block, invalidVPNValue("The client CIDR block must not overlap %s.", reserved)
+		}
+	}
+	return block, nil
+}
+
+func (a *API) createClientVPN(c *action.Call, in *gen.CreateClientVpnEndpointRequest) (*gen.CreateClientVpnEndpointResult, error) {
+	if !c.Knows(11) {
+		return nil, store.ErrUpgrading
+	}
+	if err := checkCreateClientVPN(in); err != nil {
+		return nil, err
+	}
+	if err := resource.CheckRegionQuota(c, a.cloud, quotaClientVPNs, resource.ClientVPNEndpoints); err != nil {
+		return nil, err
+	}
+	e := &model.ClientVPNEndpoint{
+		ID: ids.New(ids.ClientVPN), Owned: c.Owner(), Protocol: ptr.Or(in.TransportProtocol, "udp"), Port: 443,
+		ClientAuthority: ClientAuthorityOf(in), SessionHours: 24, DisconnectOnTimeout: true,
+		Created: c.Now(), Tags: resource.NewTags(in.TagSpecifications, resource.ClientVPNEndpoints.Name),
+	}
+	if e.Clients, _ = parseClientBlock(*in.ClientCidrBlock); e.Clients.Overlaps(a.deps.PublicPool) {
+		return nil, invalidVPNValue("The client CIDR block must not overlap the public addresses, %s.", a.deps.PublicPool)
+	}
+	err := a.applyVPNSettings(c, e, &gen.ModifyClientVpnEndpointRequest{
+		ServerCertificateArn: in.ServerCertificateArn, ConnectionLogOptions: in.ConnectionLogOptions, VpnPort: in.VpnPort,
+		DnsServers:  &gen.DnsServersOptionsModifyStructure{CustomDnsServers: in.DnsServers},
+		Description: in.Description, SplitTunnel: in.SplitTunnel, SecurityGroupIds: in.SecurityGroupIds, VpcId: in.VpcId,
+		SessionTimeoutHours: in.SessionTimeoutHours, DisconnectOnSessionTimeout: in.DisconnectOnSessionTimeout,
+		ClientLoginBannerOptions: in.ClientLoginBannerOptions,
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := checkVPNCertificate(c, e.ClientAuthority, clientvpn.CheckAuthority); err != nil {
+		return nil, err
+	}
+	if e.Address, err = lifecycle.PickPublicAddress(c.Tx, a.deps.PublicPool); err != nil {
+		return nil, apierr.New("InsufficientAddressCapacity", "Cannot allocate the endpoint's address: %v.", err)
+	}
+	c.Made = e.ID
+	out := &gen.CreateClientVpnEndpointResult{ClientVpnEndpointId: &e.ID, Status: clientVPNStatus(c, e), DnsName: addr(e.Address)}
+	return out, store.ClientVPNEndpoints.Put(c.Tx, e)
+}
+
+func (a *API) modifyClientVPN(c *action.Call, in *gen.ModifyClientVpnEndpointRequest) (*gen.ModifyClientVpnEndpointResult, error) {
+	e, err := clientVPN(c, in.ClientVpnEndpointId)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.applyVPNSettings(c, e, in); err != nil {
+		return nil, err
+	}
+	return &gen.ModifyClientVpnEndpointResult{Return: new(true)}, a.putClientVPN(c, e)
+}
+
+func (a *API) deleteClientVPN(c *action.Call, in *gen.DeleteClientVpnEndpointRequest) (*gen.DeleteClientVpnEndpointResult, error) {
+	e, err := clientVPN(c, in.ClientVpnEndpointId)
+	if err != nil {
+		return nil, err
+	}
+	if lifecycle.VPNServer(c, e.ID) != nil {
+		return nil, invalidVPNValue("The endpoint %s has target networks. Disassociate them first.", e.ID)
+	}
+	return &gen.DeleteClientVpnEndpointResult{Status: &gen.ClientVpnEndpointStatus{Code: new("deleting")}}, store.ClientVPNEndpoints.Delete(c.Tx, e.ID)
+}
+
+var clientVPNPages = wire.PageLimits{Min: 5, Max: 1000}
+
+var clientVPNListing = resource.ClientVPNEndpoints.Listing("DescribeClientVpnEndpoints", clientVPNPages, resource.Fields[*model.ClientVPNEndpoint]{
+	"endpoint-id":        func(e *model.ClientVPNEndpoint) []string { return resource.StringValue(e.ID) },
+	"transport-protocol": func(e *model.ClientVPNEndpoint) []string { return resource.StringValue(e.Protocol) },
+})
+
+func (a *API) describeClientVPNs(c *action.Call, in *gen.DescribeClientVpnEndpointsRequest) (*gen.DescribeClientVpnEndpointsResult, error) {
+	rows, next, err := clientVPNListing.Page(c, in.ClientVpnEndpointIds, in.Filters, in.MaxResults, in.NextToken)
+	endpoints := kit.Map(rows, func(e *model.ClientVPNEndpoint) *gen.ClientVpnEndpoint { return toClientVPN(c, e) })
+	return &gen.DescribeClientVpnEndpointsResult{ClientVpnEndpoints: endpoints, NextToken: next}, err
+}
+
+func clientVPNStatus(r store.Reader, e *model.ClientVPNEndpoint) *gen.ClientVpnEndpointStatus {
+	out, server := &gen.ClientVpnEndpointStatus{Code: new("pending-associate")}, lifecycle.VPNServer(r, e.ID)
+	if server != nil {
+		out.Message = ptr.NonZero(clientvpn.ServerProblem(server))
+		if server.State == model.NATAvailable {
+			out.Code = new("available")
+		}
+	}
+	return out
+}
+
+// toClientVPN gives the endpoint's address as its DnsName. Templates that use that member then work without any DNS setup.
+func toClientVPN(r store.Reader, e *model.ClientVPNEndpoint) *gen.ClientVpnEndpoint {
+	out := &gen.ClientVpnEndpoint{
+		ClientVpnEndpointId: &e.ID, Description: &e.Description, Status: clientVPNStatus(r, e),
+		CreationTime: new(e.Created.UTC().Format("2006-01-02T15:04:05")), DnsName: addr(e.Address),
+		ClientCidrBlock: new(e.Clients.String()), SplitTunnel: &e.SplitTunnel,
+		VpnProtocol: new("openvpn"), TransportProtocol: &e.Protocol, VpnPort: new(int64(e.Port)),
+		ServerCertificateArn: &e.ServerCertificate,
+		AuthenticationOptions: []*gen.ClientVpnAuthentication{{
+			Type: new(certificateAuthentication), MutualAuthentication: &gen.CertificateAuthentication{ClientRootCertificateChain: &e.ClientAuthority},
+		}},
+		ConnectionLogOptions: &gen.ConnectionLogResponseOptions{
+			Enabled: new(e.LogGroup != ""), CloudwatchLogGroup: ptr.NonZero(e.LogGroup), CloudwatchLogStream: ptr.NonZero(e.LogStream),
+		},
+		ClientConnectOptions: &gen.ClientConnectResponseOptions{
+			Enabled: new(false), Status: &gen.ClientVpnEndpointAttributeStatus{Code: new("applied")},
+		},
+		ClientLoginBannerOptions:      &gen.ClientLoginBannerResponseOptions{Enabled: new(e.Banner != ""), BannerText: ptr.NonZero(e.Banner)},
+		ClientRouteEnforcementOptions: &gen.ClientRouteEnforcementResponseOptions{Enforced: new(false)},
+		SessionTimeoutHours:           new(int64(e.SessionHours)), DisconnectOnSessionTimeout: &e.DisconnectOnTimeout,
+		EndpointIpAddressType: new("ipv4"), TrafficIpAddressType: new("ipv4"),
+		VpcId: ptr.NonZero(e.VPC), SecurityGroupIds: e.Groups, Tags: resource.TagsOrEmpty(e.Tags),
+	}
+	for _, server := range e.DNSServers {
+		out.DnsServers = append(out.DnsServers, server.String())
+	}
+	return out
+}
+
+// exportClientConfiguration returns an OpenVPN configuration that lacks only the client's certificate and key.
+func exportClientConfiguration(c *action.Call, in *gen.ExportClientVpnClientConfigurationRequest) (*gen.ExportClientVpnClientConfigurationResult, error) {
+	e, err := clientVPN(c, in.ClientVpnEndpointId)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkVPNCertificate(c, e.ServerCertificate, clientvpn.CheckServer); err != nil { // it may have been imported again
+		return nil, err
+	}
+	certificate := store.Certificates.Get(c, e.ServerCertificate)
+	lines := []string{
+		"client", "dev tun", "proto " + e.Protocol, fmt.Sprint("remote ", e.Address, " ", e.Port),
+		"resolv-retry infinite", "nobind", "cipher AES-256-GCM", "verb 3", "reneg-sec 0",
+	}
+	// These two keep another client of the same CA from posing as the server.
+	leaf := clientvpn.Chain(certificate)[0]
+	if leaf.KeyUsage != 0 && len(leaf.ExtKeyUsage) > 0 {
+		lines = append(lines, "remote-cert-tls server")
+	}
+	if name := leaf.Subject.CommonName; plainCommonName.MatchString(name) {
+		lines = append(lines, `verify-x509-name "`+name+`" name`)
+	}
+	lines = append(lines, "<ca>", string(clientvpn.PEM(clientvpn.Authorities(certificate)))+"</ca>", "")
+	return &gen.ExportClientVpnClientConfigurationResult{ClientConfiguration: new(strings.Join(lines, "\n"))}, nil
+}
