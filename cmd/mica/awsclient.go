@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -91,10 +92,17 @@ func (c *awsClient) once(ctx context.Context, service, method, path string, head
 	return nil, nil, errRefused{refusal(answer.StatusCode, out)}
 }
 
-// refusal returns an error response as an *apierr.Error, if it has EC2's form.
+// refusal returns an error response as an *apierr.Error, if it has EC2's form or that of the JSON protocol.
 func refusal(status int, body []byte) error {
 	if e := apierr.FromResponse(status, body); e != nil {
 		return e
+	}
+	var e struct {
+		Code    string `json:"__type"`
+		Message string
+	}
+	if json.Unmarshal(body, &e) == nil && e.Code != "" {
+		return &apierr.Error{Code: e.Code, Message: e.Message, Status: status}
 	}
 	return errors.New(message(body))
 }

@@ -40,7 +40,7 @@ func doctorCommand() *cobra.Command {
 func diagnose(cmd *cobra.Command, cfg *daemon.Config, asJSON, fix bool) error {
 	look := func() []doctor.Check {
 		return slices.Concat(daemon.HostChecks(cmd.Context(), cfg), []doctor.Check{unknownGuests(cfg)}, certificateChecks(cmd, cfg),
-			hostsPassedOver(cmd), lanChecks(cmd), balancerChecks(cmd), edgeChecks(cmd), inventoryChecks(cmd), migrationChecks(cmd),
+			hostsPassedOver(cmd), lanChecks(cmd), vpnChecks(cmd), balancerChecks(cmd), edgeChecks(cmd), inventoryChecks(cmd), migrationChecks(cmd),
 			serversClocks(cmd), backupsCheck(cmd), permissionChecks(cmd), daemon.TelemetryChecks(cfg.DataDir))
 	}
 	checks := look()

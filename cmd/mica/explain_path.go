@@ -24,6 +24,7 @@ func explainPathCommand() *cobra.Command {
 		Use: "path FROM TO", Short: "Trace a network path and show the rule that decides each hop", Args: cobra.ExactArgs(2),
 		Long: "Show whether FROM can reach TO according to the VPC configuration (the model). FROM and TO are instances (by\n" +
 			"ID or Name tag), network interfaces (eni-...) or internet gateways (igw-...). Either can also be an IP address.\n" +
+			"FROM can also be a Client VPN endpoint (cvpn-endpoint-...), which stands for its clients.\n" +
 			"Each hop is followed by the command that inspects it on the host.\n\n" +
 			"With --live, Mica also sends one real packet on behalf of FROM and shows how the kernel handled it. TO may\n" +
 			"reply to the packet. The command fails if the model and the kernel disagree.",
@@ -167,6 +168,8 @@ func hopText(p *adminapi.Path, h model.Hop) string {
 			to = cmp.Or(h.Route.Destination, h.Route.IPv6Destination).String()
 		}
 		return fmt.Sprintf("%s %s of %s: %s to %s", what, h.ID, h.Subnet, to, h.Route.Target)
+	case model.HopClientVPNRoute, model.HopClientVPNRule:
+		return vpnHopText(h)
 	case model.HopVPNGateway:
 		return fmt.Sprintf("virtual private gateway %s has no VPN connection and drops %s", h.ID, packet)
 	case model.HopInterface:
@@ -215,6 +218,8 @@ func hopCommands(p *adminapi.Path, h model.Hop, prefix string) []string {
 		return []string{"ip netns exec " + ns + " iptables -t nat -S"}
 	case model.HopNAT:
 		return []string{"ip netns exec " + plan.NATName(prefix, p.NAT[h.ID]) + " iptables -t nat -S POSTROUTING"}
+	case model.HopClientVPNRoute, model.HopClientVPNRule:
+		return []string{"ip netns exec " + plan.NATName(prefix, p.NAT[h.ID]) + " iptables -S authorized"}
 	case model.HopPeering:
 		return []string{"ip -n " + ns + " -d link show dev " + plan.PeeringName(h.ID)}
 	}

@@ -49,7 +49,7 @@ func root() *cobra.Command {
 	daemon.GlobalFlags(c.PersistentFlags())
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), withClusterPort(tokenCommand()), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
 	c.AddCommand(launchCommand(), lsCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), versionCommand())
-	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), eventsCommand(), mailCommand())
+	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), vpnCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(passwordCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
 	c.AddCommand(cdCommand(), hardwareCommand())

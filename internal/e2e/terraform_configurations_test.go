@@ -8,10 +8,11 @@ import (
 
 	"github.com/micacloud/mica/internal/guestimg"
 	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/vpnca"
 )
 
 // TestTerraformConfigurations applies each configuration in testdata/configurations, expects an empty plan, and destroys it.
-// A configuration checks its results with postconditions. It gets the variable image, and the file web.pem with a
+// A configuration checks its results with postconditions. It gets the variable image, and the files web.pem and ca.pem with a
 // certificate and its key. Each line of its optional file operator.txt is a mica command that runs first, with DISK standing for
 // the path of a disk image.
 func TestTerraformConfigurations(t *testing.T) {
@@ -30,6 +31,13 @@ func TestTerraformConfigurations(t *testing.T) {
 				t.Fatal(err)
 			}
 			if err := os.WriteFile(filepath.Join(dir, "web.pem"), testkit.Certificate(t, "web.test"), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			ca, err := vpnca.New("ca.test")
+			if err == nil {
+				err = os.WriteFile(filepath.Join(dir, "ca.pem"), []byte(ca.Text()), 0o600)
+			}
+			if err != nil {
 				t.Fatal(err)
 			}
 			ami := m.ImportTiny()

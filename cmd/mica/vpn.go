@@ -1,0 +1,213 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+
+	"github.com/micacloud/mica/internal/vpnca"
+)
+
+var (
+	vpnClientName = regexp.MustCompile(`^[A-Za-z0-9][\w.@-]{0,63}$`)
+	vpnRemoteHost = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9.-]*$`)
+	vpnRemoteLine = regexp.MustCompile(`(?m)^remote .*$`)
+)
+
+func vpnCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use: "vpn", Short: "Reach a VPC's private addresses from your laptop with OpenVPN",
+		Long: "These commands manage a Client VPN endpoint and its certificates for you, one for each VPC. The key of the\n" +
+			"certificate authority is kept in Parameter Store, below " + vpnParameters + ". A host needs the package openvpn.",
+	}
+	c.AddCommand(vpnAddCommand(), vpnListCommand(), vpnRevokeCommand(), vpnRemoveCommand())
+	for _, sub := range c.Commands() {
+		sub.Flags().String("vpc", "", "`ID` of the VPC (default: the only VPC with a VPN, or else the default VPC)")
+		clientFlags(sub)
+	}
+	return c
+}
+
+func vpnAddCommand() *cobra.Command {
+	var options vpnOptions
+	var output, remote string
+	c := &cobra.Command{
+		Use: "add NAME", Short: "Write an OpenVPN profile for a new client", Args: cobra.ExactArgs(1),
+		Long: "Issue a certificate for a client, and write it with the endpoint's configuration to NAME.ovpn. The first client\n" +
+			"of a VPC also creates the endpoint, with a rule that authorizes the whole VPC. Only traffic for the VPC uses\n" +
+			"the tunnel. Instances' security groups must allow the endpoint's security group or the VPC's addresses.",
+		Example: "  mica vpn add laptop\n" +
+			"  mica vpn add phone --remote home.example.com:1194",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return addVPNClient(cmd, args[0], cmp.Or(output, args[0]+".ovpn"), remote, options)
+		},
+	}
+	c.Flags().StringVarP(&output, "output", "o", "", "`file` to write, or - for standard output (default: NAME.ovpn)")
+	c.Flags().StringVar(&remote, "remote", "", "`HOST:PORT` that your router forwards to the endpoint (default: the endpoint's address)")
+	c.Flags().StringVar(&options.subnet, "subnet", "", "for a new endpoint: `ID` of its subnet (default: the VPC's first)")
+	c.Flags().StringVar(&options.group, "security-group", "", "for a new endpoint: `ID` of its security group (default: the VPC's default group)")
+	c.Flags().StringVar(&options.clients, "client-cidr", "", "for a new endpoint: `block` of the clients' addresses (default: "+vpnClientBlocks[0]+")")
+	c.Flags().StringVar(&options.protocol, "protocol", "", "for a new endpoint: `protocol`, udp with port 1194 or tcp with port 443 (default: udp)")
+	return c
+}
+
+func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOptions) error {
+	if !vpnClientName.MatchString(name) {
+		return fmt.Errorf("invalid name %q: use up to 64 letters, digits and the characters . _ @ -", name)
+	}
+	host, port, _ := net.SplitHostPort(remote) // both are empty if it is invalid
+	if number, _ := strconv.ParseUint(port, 10, 16); remote != "" && (!vpnRemoteHost.MatchString(host) || number == 0 || strconv.FormatUint(number, 10) != port) {
+		return fmt.Errorf("invalid --remote %q: expected HOST:PORT, such as home.example.com:1194", remote)
+	}
+	if _, err := os.Lstat(output); output != "-" && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%s exists already; remove it, or name another file with --output", output)
+	}
+	v, err := findOrCreateVPN(cmd, options)
+	if err != nil {
+		return err
+	}
+	ctx := cmd.Context()
+	var exported struct {
+		Text string `xml:"clientConfiguration"`
+	}
+	if err := v.ec2(ctx, "ExportClientVpnClientConfiguration", &exported); err != nil {
+		return err
+	}
+	if remote != "" {
+		exported.Text = vpnRemoteLine.ReplaceAllLiteralString(exported.Text, "remote "+host+" "+port)
+	}
+	certificate, err := v.issue(ctx, name)
+	if err != nil {
+		return err
+	}
+	if err := writeVPNProfile(cmd, output, vpnca.Profile(exported.Text, certificate)); err != nil {
+		return errors.Join(err, v.deleteParameter(ctx, v.clientParameter(certificate.Serial))) // nobody has the key
+	}
+	return nil
+}
+
+func writeVPNProfile(cmd *cobra.Command, file, profile string) error {
+	if file == "-" {
+		_, err := fmt.Fprint(cmd.OutOrStdout(), profile)
+		return err
+	}
+	uid, gid := -1, -1
+	if u := sudoUser(); u != nil {
+		uid, _ = strconv.Atoi(u.Uid) // IDs are numbers on Linux
+		gid, _ = strconv.Atoi(u.Gid)
+	}
+	if err := writeNewFile(file, []byte(profile), uid, gid); err != nil {
+		return err
+	}
+	fmt.Fprintf(cmd.OutOrStdout(), "Wrote %s. It contains the client's private key.\n"+
+		"Import it into an OpenVPN client, or run `sudo openvpn --config %[1]s`.\n", file)
+	return nil
+}
+
+func vpnListCommand() *cobra.Command {
+	return withJSON(&cobra.Command{
+		Use: "ls", Aliases: []string{"list"}, Short: "List the clients of a VPN", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			v, err := findVPN(cmd)
+			if errors.Is(err, errNoVPN) && wantsJSON(cmd) {
+				return printList[vpnClient](cmd, nil)
+			} else if err != nil {
+				return err
+			}
+			clients, err := v.clients(cmd.Context())
+			if err != nil {
+				return err
+			}
+			if err := v.addConnections(cmd.Context(), clients); err != nil {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Connections are not shown: %v\n", err)
+			}
+			if wantsJSON(cmd) {
+				return printList(cmd, clients)
+			}
+			t := newTable(cmd)
+			t.AppendHeader(table.Row{"Name", "Added", "Certificate", "Connected as"})
+			for _, c := range clients {
+				state := map[bool]string{false: "valid", true: "revoked"}[c.Revoked]
+				t.AppendRow(table.Row{printable(c.Name), c.Added.Format(time.DateOnly), state, printable(strings.Join(c.Addresses, " "))})
+			}
+			t.Render()
+			return nil
+		},
+	})
+}
+
+// addConnections fills in the addresses of the clients that are connected.
+func (v *vpn) addConnections(ctx context.Context, clients []vpnClient) error {
+	var out struct {
+		Connections []struct {
+			Name    string `xml:"commonName"`
+			Address string `xml:"clientIp"`
+			Status  string `xml:"status>code"`
+		} `xml:"connections>item"`
+	}
+	err := v.ec2(ctx, "DescribeClientVpnConnections", &out)
+	for _, x := range out.Connections {
+		if at := slices.IndexFunc(clients, validClient(x.Name)); at >= 0 && x.Status == "active" {
+			clients[at].Addresses = append(clients[at].Addresses, x.Address)
+		}
+	}
+	return err
+}
+
+func vpnRevokeCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "revoke NAME", Short: "Revoke a client's certificate", Args: cobra.ExactArgs(1),
+		Long:    "Revoke the certificate of a client, which ends its connections. The other clients reconnect by themselves.",
+		Example: "  mica vpn revoke laptop",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			v, err := findVPN(cmd)
+			if err != nil {
+				return err
+			}
+			if err := v.revoke(cmd.Context(), args[0]); err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "Revoked %s.\n", args[0])
+			return nil
+		},
+	}
+}
+
+func vpnRemoveCommand() *cobra.Command {
+	var yes bool
+	c := &cobra.Command{
+		Use: "rm", Aliases: []string{"delete"}, Short: "Delete a VPN with its certificates", Args: cobra.NoArgs,
+		Long: "Delete the endpoint, its server certificate and its certificate authority. No profile works afterwards.\n" +
+			"On a terminal, the command asks first.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			v, err := findVPN(cmd)
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.ErrOrStderr(), "This deletes the VPN %s of %s, and all of its clients.\n", v.ID, v.VPC)
+			if !yes && term.IsTerminal(int(os.Stdin.Fd())) && !confirmRemoval(cmd) {
+				return errors.New("nothing was deleted")
+			}
+			if err := v.remove(cmd.Context()); err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", v.ID)
+			return nil
+		},
+	}
+	c.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask for confirmation")
+	return c
+}
