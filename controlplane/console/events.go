@@ -130,6 +130,8 @@ var others = []func(store.Write) string{
 	accountOf(store.Identities, func(r *model.Identity) string { return r.Account }),
 	accountOf(store.KeyPairs, func(r *model.KeyPair) string { return r.Account }),
 	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
+	accountOf(store.ClientVPNEndpoints, func(r *model.ClientVPNEndpoint) string { return r.Account }),
+	accountOf(store.ClientVPNNodes, func(r *model.NATGateway) string { return r.Account }),
 	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
 	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),
 	accountOf(store.HostedZones, func(r *model.HostedZone) string { return r.Account }),

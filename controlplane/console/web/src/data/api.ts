@@ -54,7 +54,7 @@ export const onSessionEnd = (f: () => void): void => {
 };
 
 /** A call that only reads can be repeated. */
-const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get)/.test(String(init.body));
+const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get|ExportClientVpn)/.test(String(init.body));
 
 async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {
   let answer: Response;

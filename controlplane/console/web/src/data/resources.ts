@@ -18,6 +18,7 @@ const listings = {
   endpoint: ["DescribeVpcEndpoints", "vpcEndpointSet", "vpcEndpointId"],
   peering: ["DescribeVpcPeeringConnections", "vpcPeeringConnectionSet", "vpcPeeringConnectionId"],
   vpn: ["DescribeVpnGateways", "vpnGatewaySet", "vpnGatewayId"],
+  clientVpn: ["DescribeClientVpnEndpoints", "clientVpnEndpoint", "clientVpnEndpointId"],
 } as const;
 
 export type Kind = keyof typeof listings;

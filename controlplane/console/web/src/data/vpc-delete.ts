@@ -4,7 +4,7 @@ import { net } from "../words/network.ts";
 import { ec2 } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { deleteInternetGateway, deleteNatGateway, natAddressTag } from "./gateways.ts";
-import { describe, isMainTable, requirePermission, type Resource } from "./resources.ts";
+import { describe, ifPermitted, isMainTable, requirePermission, type Resource } from "./resources.ts";
 import { revokeReferences } from "./security-groups.ts";
 
 /** Names a resource with its kind: "subnet shop-public-a". */
@@ -31,12 +31,13 @@ export async function activePeerings(region: string, vpc: string): Promise<Resou
 
 /** Names what is in the VPC and is not deleted with it, such as instances. */
 async function usersOf({ region, id }: Resource, nats: readonly Resource[]): Promise<string[]> {
-  const [interfaces, endpoints, peerings, vpns] = await Promise.all([
+  const [interfaces, endpoints, peerings, vpns, clientVpns] = await Promise.all([
     describe(region, "interface", { "vpc-id": id }), describe(region, "endpoint", { "vpc-id": id }), activePeerings(region, id),
-    describe(region, "vpn", { "attachment.vpc-id": id, "attachment.state": "attached" }),
+    describe(region, "vpn", { "attachment.vpc-id": id, "attachment.state": "attached" }), ifPermitted(describe(region, "clientVpn")),
   ]);
   const ofNats = nats.flatMap((n) => n.node.list("natGatewayAddressSet").map((a) => a.text("networkInterfaceId")));
   const others = [...endpoints.filter((e) => e.node.text("state") !== "deleted"), ...peerings, ...vpns];
+  others.push(...(clientVpns ?? []).filter((e) => e.node.text("vpcId") === id));
   return [...interfaces.filter((i) => !ofNats.includes(i.id)).map(ownerOf), ...others.map(withKind)];
 }
 

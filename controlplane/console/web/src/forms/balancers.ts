@@ -21,7 +21,7 @@ export const targetGroupChoice = (g: Node): Choice =>
 
 const protocolsOf = (type: string): Choice[] => choicesOf(type === "network" ? ["TCP", "UDP", "TLS"] : ["HTTP", "HTTPS"]);
 
-async function certificateChoices(region: string): Promise<Choice[]> {
+export async function certificateChoices(region: string): Promise<Choice[]> {
   type Page = { CertificateSummaryList: readonly { CertificateArn: string; DomainName: string; NotAfter: number }[]; NextToken?: string };
   const choices: Choice[] = [];
   let NextToken: string | undefined;

@@ -12,6 +12,7 @@ import { useRoute } from "../parts/route.ts";
 import { plural, states, words } from "../words.ts";
 import { net } from "../words/network.ts";
 import { ZonePage, Zones } from "./dns.tsx";
+import { ClientVpn, ClientVpns } from "./client-vpn.tsx";
 import { Gateways } from "./gateways.tsx";
 import { RouteTable, RouteTables } from "./routes.tsx";
 import { Acl, Group } from "./rules.tsx";
@@ -34,7 +35,7 @@ const written = 6, squares = 200;
 const paths = {
   map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
   gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", dns: "/network/dns", lans: "/network/lans",
-  privatelink: "/network/privatelink",
+  vpn: "/network/vpn", privatelink: "/network/privatelink",
 } as const;
 
 export function Network({ tab }: { tab: string }): VNode {
@@ -49,6 +50,10 @@ export function Network({ tab }: { tab: string }): VNode {
   if (tab === "routes") return <Page at="routes" command="aws ec2 describe-route-tables"><RouteTables /></Page>;
   if (tab === "gateways") return <Page at="gateways" command="aws ec2 describe-internet-gateways"><Gateways /></Page>;
   if (tab === "privatelink") return <Page at="privatelink" command="aws ec2 describe-vpc-endpoint-service-configurations"><PrivateLink /></Page>;
+  if (tab === "vpn") return <Page at="vpn" command="aws ec2 describe-client-vpn-endpoints"><ClientVpns /></Page>;
+  if (tab.startsWith("cvpn-endpoint-")) {
+    return <Page at="vpn" command={`aws ec2 describe-client-vpn-endpoints --client-vpn-endpoint-ids ${quoted(tab)}`}><ClientVpn key={tab} id={tab} /></Page>;
+  }
   if (tab.startsWith("rtb-")) {
     return <Page at="routes" command={`aws ec2 describe-route-tables --route-table-ids ${quoted(tab)}`}><RouteTable key={tab} id={tab} /></Page>;
   }

@@ -1,0 +1,121 @@
+/** Client VPN endpoints, and the parts of one endpoint. */
+import type { VNode } from "preact";
+import type { Node, Params } from "../data/api.ts";
+import { cloud } from "../data/cloud.ts";
+import { save } from "../data/key.ts";
+import { describe, labelsOf, type Resource } from "../data/resources.ts";
+import {
+  addRouteForm, addRuleForm, associateForm, call, createEndpointForm, deleteEndpointForm, editEndpointForm, partsOf, revocationsForm,
+} from "../forms/client-vpn.ts";
+import { Id, Link, When } from "../parts/cells.tsx";
+import { openForm } from "../parts/form.ts";
+import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
+import { Wrong, useWork } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
+import { useResource } from "../parts/use-resource.ts";
+import { vpn as w } from "../words/client-vpn.ts";
+import { net } from "../words/network.ts";
+import { words } from "../words.ts";
+
+function State({ of }: { of: Node }): VNode {
+  const message = of.text("status", "message");
+  return <><Status is={of.text("status", "code")} />{message !== "" && <p class="quiet reason">{message}</p>}</>;
+}
+
+const addressOf = ({ node }: Resource): string => `${node.text("dnsName")}:${node.text("vpnPort")} (${node.text("transportProtocol")})`;
+
+async function endpointRows(region: string): Promise<Thing[]> {
+  const [endpoints, label] = await Promise.all([describe(region, "clientVpn"), labelsOf(region, "vpc")]);
+  return endpoints.map((e) => ({
+    id: e.id,
+    cells: [<Link to={`/network/${e.id}`} name={e.label} />, <State of={e.node} />, addressOf(e), label(e.node.text("vpcId")), e.node.text("clientCidrBlock")],
+    deeds: [formDeed(net.delete, () => deleteEndpointForm(e))],
+  }));
+}
+
+export const ClientVpns = (): VNode => (
+  <List
+    title={w.title} none={w.none} create={[createEndpointForm]} load={endpointRows}
+    columns={[["Name"], ["State"], ["Address", "p2"], ["VPC", "p3"], ["Clients", "p3"]]}
+  />
+);
+
+/** A row's button that asks, and then calls an action on the endpoint. */
+const removal = (e: Resource, name: string, text: string, action: string, params: Params): Deed =>
+  formDeed(name, () => ({ action: name, danger: true, text, run: () => call(e, action, params) }));
+
+async function networkRows(e: Resource): Promise<Thing[]> {
+  const [networks, label] = await Promise.all([partsOf(e, "networks"), labelsOf(e.region, "subnet", "group")]);
+  return networks.map((n) => {
+    const id = n.text("associationId"), subnet = label(n.text("targetNetworkId"));
+    return {
+      id,
+      cells: [subnet, <State of={n} />, n.list("securityGroups").map((g) => label(g.text())).join(", ")],
+      deeds: [removal(e, w.network.remove, w.network.goes(subnet), "DisassociateClientVpnTargetNetwork", { AssociationId: id })],
+    };
+  });
+}
+
+const ruleRows = async (e: Resource): Promise<Thing[]> => (await partsOf(e, "rules")).map((r) => {
+  const id = r.text("destinationCidr");
+  return {
+    id,
+    cells: [id, r.text("description")],
+    deeds: [removal(e, w.rule.remove, w.rule.goes(id), "RevokeClientVpnIngress", { TargetNetworkCidr: id, RevokeAllGroups: true })],
+  };
+});
+
+async function routeRows(e: Resource): Promise<Thing[]> {
+  const [routes, label] = await Promise.all([partsOf(e, "routes"), labelsOf(e.region, "subnet")]);
+  return routes.map((r) => {
+    const to = r.text("destinationCidr"), subnet = r.text("targetSubnet");
+    const remove = removal(e, net.delete, w.route.goes(to), "DeleteClientVpnRoute", { DestinationCidrBlock: to, TargetVpcSubnetId: subnet });
+    return { id: `${to} ${subnet}`, cells: [to, label(subnet), r.text("description")], deeds: r.text("origin") === "associate" ? [] : [remove] };
+  });
+}
+
+const connectionRows = async (e: Resource): Promise<Thing[]> => (await partsOf(e, "connections")).map((c) => {
+  const id = c.text("connectionId"), name = c.text("commonName"), since = new Date(`${c.text("connectionEstablishedTime").replace(" ", "T")}Z`);
+  const terminate = removal(e, w.connection.remove, w.connection.goes(name), "TerminateClientVpnConnections", { ConnectionId: id });
+  return { id, cells: [name, <State of={c} />, c.text("clientIp"), <When at={since} />], deeds: c.text("status", "code") === "active" ? [terminate] : [] };
+});
+
+export function ClientVpn({ id }: { id: string }): VNode {
+  const [e, failure] = useResource(async () =>
+    (await Promise.all((cloud.session?.regions ?? []).map((region) => describe(region, "clientVpn", { "endpoint-id": id })))).flat()[0]);
+  const [, wrong, run] = useWork();
+  if (e === null) return <p>{words.rules.missing(id)}</p>;
+  if (e === undefined) return <Wrong of={failure} />;
+  const download = async (): Promise<void> => save(`${id}.ovpn`, (await call(e, "ExportClientVpnClientConfiguration")).text("clientConfiguration"));
+  return (
+    <>
+      <div class="head">
+        <h2>{e.label}</h2>
+        <span class="quiet">{addressOf(e)}</span>
+        {e.label !== id && <Id of={id} />}
+      </div>
+      <div class="row wrap">
+        <button class="btn small" title={w.downloadHelp} onClick={() => run(download)}>{w.download}</button>
+        <button class="btn small" onClick={() => openForm(editEndpointForm(e))}>{w.edit}…</button>
+        <button class="btn small" onClick={() => openForm(revocationsForm(e))}>{w.revocations}…</button>
+      </div>
+      <Wrong of={wrong} />
+      <List
+        global polled title={w.connection.title} none={w.connection.none} load={() => connectionRows(e)}
+        columns={[["Client"], ["State"], ["Address", "p2"], ["Connected", "p2"]]}
+      />
+      <List
+        global title={w.network.title} none={w.network.none} create={[associateForm(e)]} load={() => networkRows(e)}
+        columns={[["Subnet"], ["State"], ["Security groups", "p2"]]}
+      />
+      <List
+        global title={w.rule.title} none={w.rule.none} create={[addRuleForm(e)]} load={() => ruleRows(e)}
+        columns={[["Destination"], ["Description", "long"]]}
+      />
+      <List
+        global title={w.route.title} none={w.route.none} create={[addRouteForm(e)]} load={() => routeRows(e)}
+        columns={[["Destination"], ["Subnet"], ["Description", "p2"]]}
+      />
+    </>
+  );
+}
