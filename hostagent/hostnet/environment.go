@@ -1,8 +1,6 @@
 package hostnet
 
 import (
-	"context"
-	"errors"
 	"net/netip"
 	"os"
 	"regexp"
@@ -22,7 +20,6 @@ type surroundings struct {
 	storage  []netip.Addr // who has the host's images and volumes
 	unlocked bool         // bridges hold no port to its MAC: rules do
 	mixed    bool         // filters cannot tell tunnels apart
-	noIPv6   bool         // the kernel cannot filter IPv6
 	outside6 plan.Outside6
 }
 
@@ -32,7 +29,7 @@ func (s surroundings) describe(input *plan.Host, c *Config) {
 	input.Uplinks, input.Address, input.PoolLink = s.uplinks, s.address, s.poolLink
 	input.PoolRouted, input.Outside6 = c.PoolRouted, s.outside6
 	input.Members = append(input.Members, s.storage...)
-	input.Unlocked, input.MixedTunnels, input.NoIPv6 = s.unlocked, s.mixed, s.noIPv6
+	input.Unlocked, input.MixedTunnels = s.unlocked, s.mixed
 }
 
 // lookAround is for each plan. The host's routes are as many as its public addresses, so they are not gone through at each launch: a VPN that comes or
@@ -57,9 +54,6 @@ func (n *Network) lookAround() error {
 	s.outside6 = n.lookOutside6(uplinks)
 	locks, _ := kernel.LocksPorts() // what is not known is done by rules
 	s.unlocked, s.mixed = !locks, !kernel.ReadsVNI()
-	// A test that timed out on a busy host is no reason to take IPv6 away from running guests.
-	err = kernel.SupportsIPv6()
-	s.noIPv6 = err != nil && !errors.Is(err, context.DeadlineExceeded)
 	n.around = s
 	return nil
 }

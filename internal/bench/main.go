@@ -75,6 +75,9 @@ var benches = []bench{
 	{"rule change among 1,000 interfaces / full iptables-restore (s)", 1.0 / 15, "lower", false, ruleChange},
 	{"new connection p50, rule of a 20,000-member group / of none (s)", 1.25, "lower", false, newConnection},
 	{"a host of 1,000 interfaces knows of a moved address (s) / 1 s", 1, "lower", false, movedAddress},
+	{"IPv6 throughput between two guests / IPv4 (GiB/s)", 0.9, "higher", false, ipv6Throughput},
+	{"IPv6 new connections between two guests / IPv4 (a second)", 0.9, "higher", false, ipv6Connections},
+	{"IPv6 membership change in a dual-stack VPC of 20,000 / in an IPv4 VPC (s)", 2, "lower", false, dualStackMembership},
 	{"VXLAN between hosts / plain veth (GiB/s)", 0, "higher", false, tunnelRate}, // told, not judged
 	{"volume of a snapshot of 100 GB until a guest reads it / of 1 GB (s)", 1.2, "lower", true, fromSnapshot},
 	{"storage: a guest's 4 KiB random I/O / raw QEMU's (runs a second)", 0.95, "higher", true, guestIO("random")},

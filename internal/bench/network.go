@@ -282,7 +282,7 @@ ip -n %[1]s route add default via 10.0.0.1`, name, tap, i.MAC, i.PrivateIP)
 func listen(ctx context.Context, guest string, handle func(net.Conn)) error {
 	var l net.Listener
 	err := inNamespace(guest, func() (err error) {
-		l, err = net.Listen("tcp4", ":5432")
+		l, err = net.Listen("tcp", ":5432")
 		return err
 	})
 	if err != nil {
@@ -305,7 +305,7 @@ func listen(ctx context.Context, guest string, handle func(net.Conn)) error {
 func dialIn(ctx context.Context, guest, to string) (c net.Conn, err error) {
 	for range 100 {
 		err = inNamespace(guest, func() (err error) {
-			c, err = (&net.Dialer{Timeout: 300 * time.Millisecond, FallbackDelay: -1}).DialContext(ctx, "tcp4", to)
+			c, err = (&net.Dialer{Timeout: 300 * time.Millisecond, FallbackDelay: -1}).DialContext(ctx, "tcp", to)
 			return err
 		})
 		if err == nil || ctx.Err() != nil {
@@ -378,7 +378,7 @@ func connects(ctx context.Context, guest, to string, times int) (time.Duration, 
 	err := inNamespace(guest, func() error {
 		for range times {
 			began := time.Now()
-			c, err := (&net.Dialer{Timeout: 2 * time.Second, FallbackDelay: -1}).DialContext(ctx, "tcp4", to)
+			c, err := (&net.Dialer{Timeout: 2 * time.Second, FallbackDelay: -1}).DialContext(ctx, "tcp", to)
 			if err != nil {
 				return err
 			}

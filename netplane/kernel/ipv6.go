@@ -67,15 +67,24 @@ func (k *Kernel) amendGuard6(was, n plan.Namespace) error {
 	return k.applyGuard6(n.Name, n.Guard6)
 }
 
-var ipv6Works atomic.Bool
+// ipv6Support is the result of testIPv6, once there is one.
+var ipv6Support atomic.Pointer[error]
 
 // SupportsIPv6 returns nil if this host can run VPCs with IPv6, and otherwise says what is missing.
-// Until it has succeeded once, it writes the IPv6 filters of a small VPC in a temporary network namespace.
-// The error wraps context.DeadlineExceeded if the host was too busy to tell.
+// The answer is kept for the life of the process, unless the test timed out.
 func SupportsIPv6() error {
-	if ipv6Works.Load() {
-		return nil
+	if known := ipv6Support.Load(); known != nil {
+		return *known
 	}
+	err := testIPv6()
+	if !errors.Is(err, context.DeadlineExceeded) {
+		ipv6Support.Store(&err)
+	}
+	return err
+}
+
+// testIPv6 writes the IPv6 filters of a small VPC in a temporary network namespace.
+func testIPv6() error {
 	if _, err := os.Stat(sysctlDir + "net/ipv6"); err != nil {
 		return errors.New("the kernel has no IPv6; remove ipv6.disable=1 from its command line")
 	}
@@ -88,7 +97,7 @@ func SupportsIPv6() error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	err = netns.OnThread(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
@@ -99,7 +108,6 @@ func SupportsIPv6() error {
 	if err != nil {
 		return errors.Join(err, ctx.Err())
 	}
-	ipv6Works.Store(true)
 	return nil
 }
 

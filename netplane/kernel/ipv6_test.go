@@ -3,6 +3,7 @@ package kernel_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/netip"
@@ -354,6 +355,31 @@ func TestIPv6ThroughARouterInstance(t *testing.T) {
 		must(t, err)
 		if len(sent.Passed) != 1 || sent.Answered != tt.passes || !moved(sent, "remote-v6 dst -j ACCEPT") || got.Arrived == "" || got.Delivered != tt.passes {
 			t.Errorf("probe of protocol %d: sent %+v, watched %+v", tt.protocol, sent, got)
+		}
+	}
+}
+
+// IPv6 passes the same token buckets as IPv4, in both directions.
+func TestIPv6CountsAgainstTheRate(t *testing.T) {
+	w := newWorld(t)
+	v := w.open6()
+	v.Interfaces = v.Interfaces[:2]
+	v.Interfaces[0].Rate = plan.Rate{BaselineMbps: 1000}
+	w.boot()
+	a, b, _, _ := w.abcd()
+	b.listen(22)
+	c := a.connected(hostPort(b.ip6(), 22))
+	must(t, c.SetDeadline(time.Now().Add(20*time.Second)))
+	data := make([]byte, 32<<10)
+	_, err := c.Write(data)
+	must(t, err)
+	_, err = io.ReadFull(c, data)
+	must(t, err)
+	for _, device := range []string{plan.TapName(w.host.Prefix, a.iface.ID), plan.RateName(a.iface.ID)} {
+		var sent int
+		_, stats, _ := strings.Cut(w.sh(v.ID, "tc", "-s", "qdisc", "show", "dev", device, "root"), "Sent ")
+		if _, err := fmt.Sscan(stats, &sent); err != nil || sent < len(data) {
+			t.Errorf("the bucket of %s counted %d bytes (%v), want at least %d", device, sent, err, len(data))
 		}
 	}
 }

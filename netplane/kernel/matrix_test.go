@@ -105,6 +105,7 @@ func (s *site) threeVPCs() {
 func TestMatrix(t *testing.T) {
 	s := newSite(t)
 	s.threeVPCs()
+	s.addIPv6()
 	s.boot()
 	yes, no := s.check("at first")
 	t.Logf("%d cells, of which %d are allowed", yes+no, yes)

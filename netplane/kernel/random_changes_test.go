@@ -3,6 +3,7 @@ package kernel_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"net/netip"
 	"os"
 	"slices"
 	"strconv"
@@ -73,9 +74,10 @@ var changes = []change{
 	{"rules of a group", func(s *site, r *rand.Rand) string {
 		v := s.anyVPC(r)
 		g := &v.Groups[pick(r, ownGroups(v)...)]
-		g.Ingress = drawRules(v, r)
-		if g.Egress = []plan.Rule{allowAll()}; r.IntN(3) == 0 {
-			g.Egress = drawRules(v, r)
+		draw := func() []plan.Rule { return drawRules(v, r) }
+		g.Ingress = bothFamilies(s, draw, sixRule)
+		if g.Egress = bothFamilies(s, func() []plan.Rule { return []plan.Rule{allowAll()} }, sixRule); r.IntN(3) == 0 {
+			g.Egress = bothFamilies(s, draw, sixRule)
 		}
 		return g.ID
 	}},
@@ -97,10 +99,12 @@ var changes = []change{
 		v := s.anyVPC(r)
 		t := &v.Subnets[r.IntN(len(v.Subnets))]
 		ab, ac, nat := pcxID(0xab), pcxID(0xac), eniID(natENI)
-		t.Routes = some(r, to("0.0.0.0/0", pick(r, plan.TargetInternet, plan.TargetInternet, nat)), to("192.168.7.0/24", pick(r, plan.TargetInternet, nat, "nat-gone")),
-			to("10.1.0.0/16", pick(r, ab, ac)), to("10.11.0.0/20", pick(r, ab, ac)), to("10.2.0.0/16", pick(r, ab, ac)), to("10.2.1.0/24", pick(r, ab, ac)), to("10.2.2.10/31", pick(r, ab, ac, "pcx-gone")))
+		t.Routes = bothFamilies(s, func() []plan.SubnetRoute {
+			return some(r, to("0.0.0.0/0", pick(r, plan.TargetInternet, plan.TargetInternet, nat)), to("192.168.7.0/24", pick(r, plan.TargetInternet, nat, "nat-gone")),
+				to("10.1.0.0/16", pick(r, ab, ac)), to("10.11.0.0/20", pick(r, ab, ac)), to("10.2.0.0/16", pick(r, ab, ac)), to("10.2.1.0/24", pick(r, ab, ac)), to("10.2.2.10/31", pick(r, ab, ac, "pcx-gone")))
+		}, sixRoute)
 		t.Routes = slices.DeleteFunc(t.Routes, func(x plan.SubnetRoute) bool {
-			return slices.Contains(v.CIDRs, x.To) || x.Target == nat && t.ID == subnetID(a1)
+			return slices.Contains(v.CIDRs, x.To) || slices.Contains(v.CIDRs6, x.To) || x.Target == nat && t.ID == subnetID(a1)
 		})
 		return t.ID
 	}},
@@ -110,7 +114,8 @@ var changes = []change{
 			v.ACLs = []plan.ACL{{ID: aclID(9)}}
 		}
 		a := &v.ACLs[r.IntN(len(v.ACLs))]
-		a.Ingress, a.Egress = drawEntries(r), drawEntries(r)
+		draw := func() []plan.ACLEntry { return drawEntries(r) }
+		a.Ingress, a.Egress = bothFamilies(s, draw, sixEntry), bothFamilies(s, draw, sixEntry)
 		return a.ID
 	}},
 	{"ACL of a subnet", func(s *site, r *rand.Rand) string {
@@ -152,13 +157,15 @@ var changes = []change{
 		if other.ID == vpcID(vpcC) {
 			id = pcxID(0xac)
 		}
-		other.Peerings = []plan.Peering{{ID: id, VPC: a.ID, CIDRs: a.CIDRs}}
-		a.Peerings = append(slices.Clone(a.Peerings), plan.Peering{ID: id, VPC: other.ID, CIDRs: other.CIDRs})
+		other.Peerings = []plan.Peering{{ID: id, VPC: a.ID, CIDRs: slices.Concat(a.CIDRs, a.CIDRs6)}}
+		a.Peerings = append(slices.Clone(a.Peerings), plan.Peering{ID: id, VPC: other.ID, CIDRs: slices.Concat(other.CIDRs, other.CIDRs6)})
 		return other.ID
 	}},
 	{"prefix list", func(s *site, r *rand.Rand) string {
 		v := s.vpc(vpcID(vpcA))
-		v.PrefixLists = []plan.PrefixList{{ID: plID(1), CIDRs: some(r, prefix("10.1.0.0/16"), prefix("10.2.1.0/24"), prefix("10.2.2.10/32"), prefix("192.168.7.0/24"), prefix("0.0.0.0/0"))}}
+		v.PrefixLists = []plan.PrefixList{{ID: plID(1), CIDRs: bothFamilies(s, func() []netip.Prefix {
+			return some(r, prefix("10.1.0.0/16"), prefix("10.2.1.0/24"), prefix("10.2.2.10/32"), prefix("192.168.7.0/24"), prefix("0.0.0.0/0"))
+		}, sixBlock)}}
 		return plID(1)
 	}},
 	{"internet gateway", func(s *site, r *rand.Rand) string {
@@ -178,19 +185,24 @@ func TestMatrixAfterChanges(t *testing.T) {
 	if testing.Short() {
 		count = 40
 	}
-	matrixAfter(t, seed, count)
+	matrixAfter(t, seed, count, true)
 }
 
 // TestAnswersLeaveAsTheyCame has changes after which a guest with a public address answers by way of a NAT gateway on another
 // host, by which the caller came too: on EC2 such answers are lost.
-func TestAnswersLeaveAsTheyCame(t *testing.T) { matrixAfter(t, 1797618172078325808, 100) }
+func TestAnswersLeaveAsTheyCame(t *testing.T) { matrixAfter(t, 1797618172078325808, 100, false) }
 
 // matrixAfter compares the whole matrix after every twentieth of so many changes.
-func matrixAfter(t *testing.T, seed uint64, count int) {
+func matrixAfter(t *testing.T, seed uint64, count int, dualStack bool) {
 	t.Logf("to run it again: MICA_SEED=%d", seed)
 	r := rand.New(rand.NewPCG(seed, 0))
 	s := newSite(t)
 	s.threeVPCs()
+	changes := changes
+	if dualStack {
+		s.addIPv6()
+		changes = slices.Concat(changes, changes6)
+	}
 	s.boot()
 	var allowed, cells int
 	for n := 1; n <= count; n++ {
@@ -212,8 +224,8 @@ func matrixAfter(t *testing.T, seed uint64, count int) {
 			}
 		}
 	}
-	t.Logf("%d cells in all, of which %d were allowed", cells, allowed)
-	if allowed < cells/50 {
+	t.Logf("%d cells in all, of which %d were allowed (IPv4 and IPv6: %d)", cells, allowed, s.allowed)
+	if allowed < cells/50 || dualStack && min(s.allowed[plan.IPv4], s.allowed[plan.IPv6]) < cells/200 {
 		t.Error("hardly anything was allowed: the changes tell little")
 	}
 }

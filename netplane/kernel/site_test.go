@@ -30,6 +30,8 @@ type site struct {
 	at      map[string]int // the host of each interface
 	guests  map[string]*guest
 	pool    netip.Prefix
+	allowed [2]int // cells of each family, in all checks
+	dual    bool   // the VPCs have IPv6 too
 }
 
 const outsideIP = "192.168.7.3"
@@ -78,13 +80,14 @@ func (s *site) view(host int) []plan.VPC {
 				continue
 			}
 			r := plan.Remote{ID: i.ID, SubnetID: i.SubnetID, MAC: i.MAC, PrivateIP: i.PrivateIP, Host: s.hosts[1-host].host.Underlay}
+			r.IPv6, r.Prefixes6 = i.IPv6, i.Prefixes6
 			for _, a := range i.Secondary {
 				r.Secondary = append(r.Secondary, a.IP)
 			}
 			v.Remotes = append(v.Remotes, r)
 		}
 		for g := range v.Groups {
-			v.Groups[g].Members = s.members(v.Groups[g].ID)
+			v.Groups[g].Members, v.Groups[g].Prefixes6 = s.members(v.Groups[g].ID)
 		}
 		out = append(out, v)
 	}
@@ -92,17 +95,18 @@ func (s *site) view(host int) []plan.VPC {
 }
 
 // members are the addresses of a group's interfaces, whichever VPC it is of.
-func (s *site) members(group string) (out []netip.Addr) {
+func (s *site) members(group string) (out []netip.Addr, delegated []netip.Prefix) {
 	for _, v := range s.vpcs {
 		for _, i := range v.Interfaces {
 			if slices.Contains(i.Groups, group) {
 				for _, a := range i.Addresses() {
 					out = append(out, a.IP)
 				}
+				out, delegated = append(out, i.IPv6...), append(delegated, i.Prefixes6...)
 			}
 		}
 	}
-	return out
+	return out, delegated
 }
 
 // apply brings both hosts, and the routes of the outside to public addresses, up to date.
@@ -111,7 +115,7 @@ func (s *site) apply() {
 	for v := range s.vpcs {
 		for g := range s.vpcs[v].Groups {
 			if gr := &s.vpcs[v].Groups[g]; gr.VPC != "" {
-				gr.Members = s.members(gr.ID)
+				gr.Members, gr.Prefixes6 = s.members(gr.ID)
 			}
 		}
 	}
@@ -206,7 +210,7 @@ func (g *guest) serve(name string) {
 	})
 	g.in(func() {
 		for _, port := range tcpPorts {
-			l, err := net.Listen("tcp4", fmt.Sprint(":", port))
+			l, err := net.Listen(g.tcp(), fmt.Sprint(":", port))
 			must(g.w.t, err)
 			open = append(open, l)
 			wg.Go(func() {
@@ -225,8 +229,12 @@ func (g *guest) serve(name string) {
 			ips = []netip.Addr{g.iface.PrivateIP, secondary(g.iface)}
 			must(g.w.t, run("ip", "addr", "add", ips[1].String()+"/32", "dev", "eth0"))
 		}
+		if len(g.iface.IPv6) > 0 {
+			_, inPrefix := delegatedTo(g.iface)
+			ips = append(ips, g.iface.IPv6[0], inPrefix)
+		}
 		for _, ip := range ips {
-			u, err := net.ListenUDP("udp4", &net.UDPAddr{IP: ip.AsSlice(), Port: udpPort})
+			u, err := net.ListenUDP([...]string{"udp4", "udp6"}[plan.FamilyOf(ip)], &net.UDPAddr{IP: ip.AsSlice(), Port: udpPort})
 			must(g.w.t, err)
 			open = append(open, u)
 			wg.Go(func() {
@@ -265,7 +273,7 @@ func (c cell) String() string {
 
 // probe is the cell as a question to the model.
 func (c cell) probe() plan.Probe {
-	return plan.Probe{VPC: c.vpc, Src: c.src, Dst: c.dst, Protocol: c.protocol, SrcPort: 40000, DstPort: c.port, ICMPType: 8}
+	return plan.Probe{VPC: c.vpc, Src: c.src, Dst: c.dst, Protocol: c.protocol, SrcPort: 40000, DstPort: c.port, ICMPType: echoRequest(c.dst)}
 }
 
 // cells are all of a site: every interface, and the outside, asks every address.
@@ -302,15 +310,19 @@ func (s *site) cells() []cell {
 		}
 	}
 	ask("", "", addr(outsideIP))
-	return out
+	return append(out, s.cells6()...)
 }
 
-// ask sends all of the cells' packets at once, a thread a guest, and returns who answered:
+// ask sends all of the cells' packets at once, a thread a source address, and returns who answered:
 // "" for nobody, "?" where an answer tells no name.
 func (s *site) ask(cells []cell, patience time.Duration) map[cell]string {
-	by := map[string][]cell{}
+	type sender struct {
+		id  string
+		src netip.Addr
+	}
+	by := map[sender][]cell{}
 	for _, c := range cells {
-		by[c.from] = append(by[c.from], c)
+		by[sender{c.from, c.src}] = append(by[sender{c.from, c.src}], c)
 	}
 	out := map[cell]string{}
 	var mu sync.Mutex
@@ -318,7 +330,7 @@ func (s *site) ask(cells []cell, patience time.Duration) map[cell]string {
 	for from, list := range by {
 		wg.Go(func() {
 			var got map[cell]string
-			s.guests[from].in(func() { got = askHere(s.t, list, patience) })
+			s.guests[from.id].in(func() { got = askHere(s.t, list, patience) })
 			mu.Lock()
 			maps.Copy(out, got)
 			mu.Unlock()
@@ -335,11 +347,12 @@ type pending struct {
 	at   int // how far a TCP connection is: 0 connects, 1 reads
 }
 
-// askHere asks in the calling thread's namespace.
+// askHere asks in the calling thread's namespace. All cells have the same source.
 func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string {
 	out := map[cell]string{}
 	var list []*pending
-	icmp, err := unix.Socket(unix.AF_INET, unix.SOCK_RAW|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, unix.IPPROTO_ICMP)
+	src := cells[0].src
+	icmp, err := socketAt(src, unix.SOCK_RAW, plan.FamilyOf(src).ICMP())
 	if err != nil {
 		t.Error(err)
 		return nil
@@ -348,10 +361,10 @@ func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string
 	id := uint16(os.Getpid()) ^ uint16(time.Now().UnixNano())
 	var pings []cell
 	for _, c := range cells {
-		to := &unix.SockaddrInet4{Addr: c.dst.As4(), Port: c.port}
+		_, to := sockaddr(c.dst, c.port)
 		switch c.protocol {
-		case plan.ProtocolICMP:
-			echo := []byte{8, 0, 0, 0, byte(id >> 8), byte(id), byte(len(pings) >> 8), byte(len(pings))}
+		case plan.ProtocolICMP, plan.ProtocolICMPv6:
+			echo := []byte{byte(echoRequest(c.dst)), 0, 0, 0, byte(id >> 8), byte(id), byte(len(pings) >> 8), byte(len(pings))}
 			binary.BigEndian.PutUint16(echo[2:], ^sum16(0, echo))
 			pings = append(pings, c)
 			_ = unix.Sendto(icmp, echo, 0, to)
@@ -360,7 +373,7 @@ func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string
 			if c.protocol == plan.ProtocolUDP {
 				kind = unix.SOCK_DGRAM
 			}
-			fd, err := unix.Socket(unix.AF_INET, kind|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
+			fd, err := socketAt(src, kind, 0)
 			if err != nil {
 				t.Error(err)
 				return nil
@@ -389,8 +402,12 @@ func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string
 		}
 		if fds[0].Revents != 0 {
 			buf := make([]byte, 1500)
-			if n, _, err := unix.Recvfrom(icmp, buf, 0); err == nil && n >= 28 && buf[20] == 0 && binary.BigEndian.Uint16(buf[24:]) == id {
-				if seq := int(binary.BigEndian.Uint16(buf[26:])); seq < len(pings) {
+			at, reply := 20, byte(0) // a raw IPv4 socket also returns the IP header
+			if src.Is6() {
+				at, reply = 0, 129
+			}
+			if n, _, err := unix.Recvfrom(icmp, buf, 0); err == nil && n >= at+8 && buf[at] == reply && binary.BigEndian.Uint16(buf[at+4:]) == id {
+				if seq := int(binary.BigEndian.Uint16(buf[at+6:])); seq < len(pings) {
 					out[pings[seq]] = "?"
 				}
 			}
@@ -441,6 +458,7 @@ func (s *site) check(when string) (allowed, denied int) {
 	for _, c := range cells {
 		if model.Reach(c.probe()).Allowed {
 			allowed++
+			s.allowed[plan.FamilyOf(c.dst)]++
 		} else {
 			denied++
 		}
@@ -455,7 +473,7 @@ func (s *site) compare(model plan.Site, cells []cell, got map[cell]string) (wron
 		want := ""
 		switch {
 		case r.Allowed && r.Interface == "" && c.dst != addr(outsideIP): // outside, where nobody has it
-		case r.Allowed && c.protocol == plan.ProtocolICMP:
+		case r.Allowed && c.protocol == plan.FamilyOf(c.dst).ICMP():
 			want = "?"
 		case r.Allowed && r.Interface == "":
 			want = "outside"

@@ -72,6 +72,9 @@ func genVPC(t *rapid.T) plan.VPC {
 		v.Groups = append(v.Groups, plan.Group{ID: groupID(8), VPC: "vpc-0000000000000000b", Members: []netip.Addr{netip.MustParseAddr("10.1.0.5"), netip.MustParseAddr("10.0.0.10")}})
 	}
 	v.PrefixLists = []plan.PrefixList{{ID: listID, CIDRs: []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24"), netip.MustParsePrefix("10.0.1.0/24")}}}
+	if rapid.IntRange(0, 2).Draw(t, "dual-stack") > 0 {
+		genIPv6(t, &v)
+	}
 	return v
 }
 

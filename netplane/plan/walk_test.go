@@ -19,7 +19,7 @@ type packet struct {
 	in, out string
 	port    string // of the bridge by which it came
 	dnat    bool
-	realm   int // of the route that it takes
+	realm   int // of the route that it takes; for IPv6, the mark of its next hop
 }
 
 // walker reads chains as netfilter does, as far as plans use its matches. It knows
@@ -30,9 +30,9 @@ type walker struct {
 	sets   map[string]plan.Set
 }
 
-func newWalker(t *rapid.T, n plan.Namespace, table string) walker {
+func newWalker(t *rapid.T, n plan.Namespace, f plan.Family, table string) walker {
 	w := walker{t, map[string]plan.Chain{}, map[string]plan.Set{}}
-	for _, tb := range n.Tables {
+	for _, tb := range f.Tables(n.Tables) {
 		for _, c := range tb.Chains {
 			if tb.Name == table {
 				w.chains[c.Name] = c
@@ -40,7 +40,9 @@ func newWalker(t *rapid.T, n plan.Namespace, table string) walker {
 		}
 	}
 	for _, s := range n.Sets {
-		w.sets[s.Name] = s
+		if s.Family == f {
+			w.sets[s.Name] = s
+		}
 	}
 	return w
 }
@@ -98,10 +100,10 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 			ok = wildcard(arg(), p.out)
 		case "-p":
 			a := arg()
-			ok = map[string]string{"tcp": "6", "udp": "17", "icmp": "1"}[a] == strconv.Itoa(p.Protocol) || a == strconv.Itoa(p.Protocol)
+			ok = map[string]string{"tcp": "6", "udp": "17", "icmp": "1", "ipv6-icmp": "58"}[a] == strconv.Itoa(p.Protocol) || a == strconv.Itoa(p.Protocol)
 		case "--dport":
 			ok = w.port(arg(), p.DstPort)
-		case "--icmp-type":
+		case "--icmp-type", "--icmpv6-type":
 			typ, code, exact := strings.Cut(arg(), "/")
 			ok = typ == strconv.Itoa(p.ICMPType) && (!exact || code == strconv.Itoa(p.ICMPCode))
 		case "--match-set":
@@ -127,7 +129,7 @@ func (w walker) rule(rule string, p packet) (matched bool, verb, target string) 
 			arg()
 			ok = false
 		case "--physdev-is-bridged":
-		case "--realm":
+		case "--realm", "--mark":
 			n, err := strconv.ParseInt(arg(), 0, 0)
 			ok = err == nil && p.realm == int(n)
 		default:
@@ -161,7 +163,7 @@ func (w walker) port(arg string, port int) bool {
 
 // TestChainsAndModelAgree has the chains and Allows judge the same connections.
 func TestChainsAndModelAgree(t *testing.T) {
-	verdicts := map[bool]int{}
+	verdicts := [...]map[bool]int{plan.IPv4: {}, plan.IPv6: {}}
 	rapid.Check(t, func(t *rapid.T) {
 		v := genVPC(t)
 		d, err := plan.Build(host(v))
@@ -169,27 +171,35 @@ func TestChainsAndModelAgree(t *testing.T) {
 			t.Fatalf("no plan: %v %q", err, d.Warnings)
 		}
 		v = d.Namespaces[0].VPC
-		raw, filter := newWalker(t, d.Namespaces[0], "raw"), newWalker(t, d.Namespaces[0], "filter")
-		for range 20 {
-			f, enters := arriving(v, genFlow(t, v))
+		for n := range 40 {
+			family, draw := plan.IPv4, genFlow
+			if len(v.CIDRs6) > 0 && n%2 == 1 {
+				family, draw = plan.IPv6, genFlow6
+			}
+			raw, filter := newWalker(t, d.Namespaces[0], family, "raw"), newWalker(t, d.Namespaces[0], family, "filter")
+			f, enters := arriving(v, draw(t, v))
 			if !enters {
 				continue
 			}
 			p := packet{Flow: f, in: side(v, f.Src), dnat: f.NATDst.IsValid()}
 			p.out, p.realm = route(d.Namespaces[0], p.in, f.Dst)
-			if slices.ContainsFunc(v.Remotes, func(r plan.Remote) bool { return r.PrivateIP == f.Src }) {
+			if slices.ContainsFunc(v.Remotes, func(r plan.Remote) bool {
+				return plan.Interface{PrivateIP: r.PrivateIP, IPv6: r.IPv6, Prefixes6: r.Prefixes6}.Has(f.Src)
+			}) {
 				p.port = plan.TunnelName(v.Subnets[0].ID) // routed where it started, it comes by its destination's subnet
 			}
 			chains := p.out != "" && raw.walk("PREROUTING", p) == "ACCEPT" && filter.walk("FORWARD", p) == "ACCEPT"
 			model := plan.Allows(v, f)
-			verdicts[chains]++
+			verdicts[family][chains]++
 			if chains != model.Allowed {
 				t.Fatalf("%+v: the chains say %v, the model %v (%s)\n%s", p, chains, model.Allowed, model.Reason, d)
 			}
 		}
 	})
-	if verdicts[true] < 10 || verdicts[false] < 10 {
-		t.Errorf("the drawn flows do not tell much: %v", verdicts)
+	for family, of := range verdicts {
+		if of[true] < 10 || of[false] < 10 {
+			t.Errorf("the drawn %s flows do not tell much: %v", plan.Family(family), of)
+		}
 	}
 }
 
@@ -200,7 +210,7 @@ func arriving(v plan.VPC, f plan.Flow) (plan.Flow, bool) {
 	}
 	for _, i := range v.Interfaces {
 		s := v.Subnets[subnetIndex(v, i)]
-		public := slices.ContainsFunc(s.Routes, func(r plan.SubnetRoute) bool { return r.Target == plan.TargetInternet })
+		public := slices.ContainsFunc(s.Routes, func(r plan.SubnetRoute) bool { return r.Target == plan.TargetInternet && r.To.Addr().Is4() })
 		if i.PrivateIP == f.Dst && i.PublicIP.IsValid() && public {
 			f.NATDst = i.PublicIP
 			return f, v.InternetGateway
@@ -214,15 +224,23 @@ func arriving(v plan.VPC, f plan.Flow) (plan.Flow, bool) {
 func route(n plan.Namespace, in string, to netip.Addr) (out string, realm int) {
 	table := 0
 	for _, p := range n.RoutingRules {
-		if p.Link == in {
+		if p.Link == in && p.Family == plan.FamilyOf(to) {
 			table = p.Table
 		}
 	}
-	best := -1
+	best, throw := -1, false
 	for _, r := range n.Routes {
 		if r.Table == table && r.To.Contains(to) && r.To.Bits() > best {
-			best, out, realm = r.To.Bits(), r.Link, r.Realm
+			best, out, realm, throw = r.To.Bits(), r.Link, r.Realm, r.Throw
+			if to.Is6() {
+				if at := slices.IndexFunc(n.Guard6.Hops, func(h plan.HopMark) bool { return h.Via == r.Via }); at >= 0 {
+					realm = n.Guard6.Hops[at].Mark
+				}
+			}
 		}
+	}
+	if throw {
+		return route(n, "", to)
 	}
 	if table == 0 || slices.ContainsFunc(n.RoutingRules, func(p plan.RoutingRule) bool { return p.Link == in && bridges(n, in).Contains(to) }) {
 		for _, a := range n.Addresses { // bridged, or by the route that comes with a link's address
@@ -251,11 +269,11 @@ func subnetIndex(v plan.VPC, i plan.Interface) int {
 // side is the device by which an address is reached.
 func side(v plan.VPC, a netip.Addr) string {
 	for _, s := range v.Subnets {
-		if s.CIDR.Contains(a) {
+		if s.CIDR.Contains(a) || s.CIDR6.Contains(a) {
 			return plan.BridgeName(s.ID)
 		}
 	}
-	if len(v.Peerings) > 0 && peerCIDR.Contains(a) {
+	if len(v.Peerings) > 0 && (peerCIDR.Contains(a) || sixBlock(peerCIDR).Contains(a)) {
 		return plan.PeeringName(peeringID)
 	}
 	return "gw"
@@ -300,6 +318,9 @@ func TestLaunchAddsNoRule(t *testing.T) {
 			ID: "eni-000000000000000ff", SubnetID: v.Subnets[0].ID, MAC: []byte{2, 0, 0, 0, 0, 0xff},
 			PrivateIP: netip.MustParseAddr("10.0.0.200"), Groups: []string{v.Groups[0].ID}, SourceDestCheck: true,
 		})
+		if len(v.CIDRs6) > 0 {
+			v.Interfaces[len(v.Interfaces)-1].IPv6 = []netip.Addr{six(netip.MustParseAddr("10.0.0.200"))}
+		}
 		after, err := plan.Build(host(v))
 		if err != nil {
 			t.Fatal(err)
