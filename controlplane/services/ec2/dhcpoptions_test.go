@@ -65,6 +65,13 @@ func TestDHCPServersWithCommas(t *testing.T) {
 	}
 }
 
+func TestDHCPServersWithIPv6(t *testing.T) {
+	c := newCloud(t)
+	ok[gen.CreateDhcpOptionsResult](c, "CreateDhcpOptions", dhcp("domain-name-servers", "10.2.5.1,fd00:ec2::253", "ntp-servers", "fd00:ec2::123")...)
+	c.fails("InvalidParameterValue", "Invalid ntp-servers", "CreateDhcpOptions", dhcp("ntp-servers", "2001:db8::1%$(x)")...)
+	c.fails("InvalidParameterValue", "Invalid netbios-name-servers", "CreateDhcpOptions", dhcp("netbios-name-servers", "2001:db8::1")...)
+}
+
 // No value gets into a guest's configuration that is not what its option takes.
 func TestDHCPOptionsErrors(t *testing.T) {
 	c := newCloud(t)

@@ -62,8 +62,8 @@ func (o dhcpOption) values(said []string) (out []string) {
 // reference.
 var dhcpOptions = map[string]dhcpOption{
 	"domain-name":          {1, validDomains},
-	"domain-name-servers":  {4, func(s string) bool { return s == amazonDNS || validServer(s) }},
-	"ntp-servers":          {4, validServer},
+	"domain-name-servers":  {4, func(s string) bool { return s == amazonDNS || validServer(s) || validServer6(s) }},
+	"ntp-servers":          {4, func(s string) bool { return validServer(s) || validServer6(s) }},
 	"netbios-name-servers": {4, validServer},
 	"netbios-node-type":    {1, func(s string) bool { return slices.Contains([]string{"1", "2", "4", "8"}, s) }},
 }
@@ -71,6 +71,12 @@ var dhcpOptions = map[string]dhcpOption{
 func validServer(s string) bool {
 	a, err := netip.ParseAddr(s)
 	return err == nil && a.Is4() && a.String() == s && !a.IsUnspecified() && !a.IsMulticast()
+}
+
+// validServer6 accepts an IPv6 address that DHCPv6 can hand out.
+func validServer6(s string) bool {
+	a, err := netip.ParseAddr(s)
+	return err == nil && a.Is6() && !a.Is4In6() && a.Zone() == "" && a.IsGlobalUnicast()
 }
 
 // maxDHCPText is what the length of a DHCP option can be.
