@@ -30,6 +30,7 @@ type Config struct {
 	kit.Env
 	EC2     ec2.Deps
 	Route53 route53.Config
+	ACM     acm.Config
 	// Logs stores log events. Hosts write to it too. If it is nil, no events are accepted.
 	Logs *logs.Writer
 }
@@ -37,7 +38,7 @@ type Config struct {
 // New installs all services.
 func New(c Config) *kit.Env {
 	return kit.Install(c.Env,
-		acm.New,
+		acm.With(c.ACM),
 		autoscaling.New,
 		cloudtrail.New,
 		cloudwatch.New,

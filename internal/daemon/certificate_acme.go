@@ -1,15 +1,12 @@
 package daemon
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
 	"path/filepath"
@@ -19,7 +16,7 @@ import (
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
 
-	"github.com/micacloud/mica/internal/redirect"
+	"github.com/micacloud/mica/internal/acmehttp"
 )
 
 // acmeCertificates gets and renews a certificate for each name with the TLS-ALPN-01 challenge. Orders run in the background,
@@ -30,7 +27,8 @@ type acmeCertificates struct {
 	results sync.Map // by name: the error of the last attempt, or nil
 }
 
-func (c *Config) newACME(log *slog.Logger) (*acmeCertificates, error) {
+// acmeTransport connects to the operator's ACME server.
+func (c *Config) acmeTransport() (*http.Transport, error) {
 	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, IdleConnTimeout: time.Minute}
 	if c.ACMECA != "" {
 		roots, err := readCertificates(c.ACMECA)
@@ -40,7 +38,14 @@ func (c *Config) newACME(log *slog.Logger) (*acmeCertificates, error) {
 		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		transport.TLSClientConfig.RootCAs.AppendCertsFromPEM(roots)
 	}
-	client := &http.Client{Transport: &orderLocations{next: transport}, CheckRedirect: redirect.KeepHTTPS, Timeout: time.Minute}
+	return transport, nil
+}
+
+func (c *Config) newACME(log *slog.Logger) (*acmeCertificates, error) {
+	transport, err := c.acmeTransport()
+	if err != nil {
+		return nil, err
+	}
 	// Each CA has its own cache, so that certificates from a staging server are not used after a switch to production.
 	directory := sha256.Sum256([]byte(c.ACMEDirectory))
 	return &acmeCertificates{log: log, manager: &autocert.Manager{
@@ -48,7 +53,7 @@ func (c *Config) newACME(log *slog.Logger) (*acmeCertificates, error) {
 		Cache:      autocert.DirCache(filepath.Join(c.DataDir, "acme", fmt.Sprintf("%x", directory[:8]))),
 		HostPolicy: autocert.HostWhitelist(c.ACMEName...),
 		Email:      c.ACMEEmail,
-		Client:     &acme.Client{DirectoryURL: c.ACMEDirectory, HTTPClient: client, UserAgent: "mica/" + Version},
+		Client:     &acme.Client{DirectoryURL: c.ACMEDirectory, HTTPClient: acmehttp.Client(transport), UserAgent: "mica/" + Version},
 	}}, nil
 }
 
@@ -88,37 +93,4 @@ func (a *acmeCertificates) obtain(ctx context.Context, name string) {
 		case <-time.After(pause):
 		}
 	}
-}
-
-// orderLocations adds the order's URL to the response that finalizes the order. The acme package polls that Location header,
-// but RFC 8555 does not require it, and some servers omit it.
-type orderLocations struct {
-	next   http.RoundTripper
-	orders sync.Map // URLs of orders by their finalize URLs
-}
-
-// RoundTrip implements http.RoundTripper.
-func (o *orderLocations) RoundTrip(r *http.Request) (*http.Response, error) {
-	resp, err := o.next.RoundTrip(r)
-	if err != nil {
-		return nil, err
-	}
-	location := resp.Header.Get("Location")
-	if order, ok := o.orders.Load(r.URL.String()); ok && location == "" {
-		resp.Header.Set("Location", order.(string))
-	}
-	if resp.StatusCode != http.StatusCreated {
-		return resp, nil
-	}
-	defer resp.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(resp.Body, 1<<20))
-	if err != nil {
-		return nil, err
-	}
-	var order struct{ Finalize string }
-	if json.Unmarshal(body, &order) == nil && order.Finalize != "" {
-		o.orders.Store(order.Finalize, location)
-	}
-	resp.Body = io.NopCloser(bytes.NewReader(body))
-	return resp, nil
 }

@@ -132,6 +132,10 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if s.uploads, err = upload.NewSpool(filepath.Join(cfg.DataDir, "uploads"), cfg.AccountID); err != nil {
 		return err
 	}
+	certificates, err := cfg.acmConfig()
+	if err != nil {
+		return err
+	}
 	s.dispatch = s.newDispatch()
 	s.journal = s.newJournal()
 	targets := s.newTargets()
@@ -157,7 +161,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
 				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach, Catalog: s.catalog,
 			},
-			Logs: stores.lines, Route53: cfg.route53(),
+			Logs: stores.lines, Route53: cfg.route53(), ACM: certificates,
 		},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})

@@ -1,13 +1,16 @@
-// Package acm has the part of Certificate Manager that load balancers need: certificates that users import.
+// Package acm has the part of Certificate Manager that load balancers need: certificates that users import, and
+// certificates that Mica orders for them from the operator's CA by ACME.
 package acm
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -18,24 +21,36 @@ import (
 
 const maxCertificates = 2500 // of an account in a region
 
-// keyPairOrigin is the same for all certificates, because all are imported.
-const keyPairOrigin = "CUSTOMER_PROVIDED"
+// The values of CertificateKeyPairOrigin.
+const (
+	originImported  = "CUSTOMER_PROVIDED"
+	originRequested = "AWS_MANAGED"
+)
 
 var (
 	tagRule = kit.TagRule{Invalid: "InvalidTagException", TooMany: "TooManyTagsException"}
 	pager   = kit.Pager{Max: 1000, Invalid: "ValidationException", BadToken: "InvalidArgsException"}
 )
 
-// New returns the service.
-func New(*kit.Env) kit.Service {
-	return kit.Service{API: acm.Service, Register: register, Tags: taggable.Of}
+// With returns the service's constructor.
+func With(cfg Config) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		s := &issuer{Config: cfg, log: env.Log}
+		return kit.Service{
+			API: acm.Service, Register: s.register, Tags: taggable.Of, Loops: []reconcile.Loop{s.loop()},
+			UnsetKeys: map[string]string{"acm:CertificateAuthority": "private CAs are refused"},
+		}
+	}
 }
 
-func register(r *kit.Registry) {
+func (s *issuer) register(r *kit.Registry) {
 	spec := func(name string, mutates bool) wire.Spec {
 		return wire.Spec{Service: "acm", Name: name, Mutates: mutates, Resource: "certificate"}
 	}
 	wire.Handle(r, spec("ImportCertificate", true), importCertificate)
+	wire.Handle(r, spec("RequestCertificate", true), s.request)
+	wire.Handle(r, spec("RenewCertificate", true), s.renew)
+	wire.Handle(r, spec("UpdateCertificateOptions", true), updateOptions)
 	wire.Handle(r, spec("DescribeCertificate", false), describe)
 	wire.Handle(r, spec("GetCertificate", false), get)
 	wire.Handle(r, spec("ListCertificates", false), list)
@@ -50,14 +65,23 @@ func invalid(format string, args ...any) error {
 	return apierr.New("ValidationException", format, args...)
 }
 
-// resources says which certificate a request is about. Importing one with tags also needs the permission to add tags.
+// resources says which certificate a request is about. Creating one with tags also needs the permission to add tags.
 func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	if name == "ListCertificates" {
 		return nil
 	}
 	out := wire.Resource{ARN: cmp.Or(kit.Member(in, "CertificateArn"), c.ARN("acm", "certificate/*"))}
-	out = out.With("acm:CertificateKeyPairOrigin", keyPairOrigin)
-	if in, ok := in.(*acm.ImportCertificateRequest); ok && len(in.Tags) > 0 {
+	origin, tagged := originImported, false
+	if req := store.CertificateRequests.Get(c, out.ARN); req != nil && req.OwnedBy(c.Account, c.Region) {
+		origin = originRequested
+	}
+	switch in := in.(type) {
+	case *acm.ImportCertificateRequest:
+		tagged = len(in.Tags) > 0
+	case *acm.RequestCertificateRequest:
+		out, origin, tagged = requestKeys(out, in), originRequested, len(in.Tags) > 0
+	}
+	if out = out.With("acm:CertificateKeyPairOrigin", origin); tagged {
 		return []wire.Resource{out, {ARN: out.ARN, Action: "acm:AddTagsToCertificate", Keys: out.Keys}}
 	}
 	return []wire.Resource{out}
@@ -86,8 +110,13 @@ func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm
 		if x, err = find(c, *in.CertificateArn); err != nil {
 			return nil, err
 		}
-	case store.Certificates.Count(c, "owner", store.Key(c.Account, c.Region)) >= maxCertificates:
-		return nil, apierr.New("LimitExceededException", "The account already has %d certificates, the maximum allowed.", maxCertificates)
+		if store.CertificateRequests.Get(c, x.ID) != nil {
+			return nil, invalid("Certificate %s was requested, not imported. Import a new certificate instead.", x.ID)
+		}
+	default:
+		if err := checkRoom(c); err != nil {
+			return nil, err
+		}
 	}
 	x.Imported = c.Now()
 	if err := readPEM(x, in); err != nil {
@@ -97,6 +126,14 @@ func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm
 		return nil, err
 	}
 	return &acm.ImportCertificateResponse{CertificateArn: &x.ID}, store.Certificates.Put(c.Tx, x)
+}
+
+// checkRoom returns an error if the caller cannot have another certificate.
+func checkRoom(c *action.Call) error {
+	if store.Certificates.Count(c, "owner", store.Key(c.Account, c.Region)) >= maxCertificates {
+		return apierr.New("LimitExceededException", "The account already has %d certificates, the maximum allowed.", maxCertificates)
+	}
+	return nil
 }
 
 // users returns the load balancers and Client VPN endpoints that have a certificate.
@@ -124,6 +161,9 @@ func get(c *action.Call, in *acm.GetCertificateRequest) (*acm.GetCertificateResp
 	if err != nil {
 		return nil, err
 	}
+	if req := store.CertificateRequests.Get(c, x.ID); req != nil && x.Leaf == "" {
+		return nil, inProgress(c, req)
+	}
 	return &acm.GetCertificateResponse{Certificate: &x.Leaf, CertificateChain: ptr.NonZero(x.Chain)}, nil
 }
 
@@ -135,7 +175,7 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 		Match: func(x *model.Certificate) bool {
 			d := toDetail(c, x)
 			return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm) &&
-				among(in.CertificateKeyPairOrigins, keyPairOrigin)
+				among(in.CertificateKeyPairOrigins, *d.CertificateKeyPairOrigin)
 		},
 	})
 	out := &acm.ListCertificatesResponse{NextToken: next, CertificateSummaryList: []*acm.CertificateSummary{}}
@@ -144,7 +184,7 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 		out.CertificateSummaryList = append(out.CertificateSummaryList, &acm.CertificateSummary{
 			CertificateArn: d.CertificateArn, DomainName: d.DomainName, SubjectAlternativeNameSummaries: d.SubjectAlternativeNames, Status: d.Status, Type: d.Type, KeyAlgorithm: d.KeyAlgorithm,
 			InUse: new(len(d.InUseBy) > 0), RenewalEligibility: d.RenewalEligibility, NotBefore: d.NotBefore, NotAfter: d.NotAfter, CreatedAt: d.CreatedAt, ImportedAt: d.ImportedAt,
-			CertificateKeyPairOrigin: d.CertificateKeyPairOrigin,
+			CertificateKeyPairOrigin: d.CertificateKeyPairOrigin, IssuedAt: d.IssuedAt,
 		})
 	}
 	return out, err
@@ -157,6 +197,11 @@ func remove(c *action.Call, in *acm.DeleteCertificateRequest) (*acm.DeleteCertif
 	}
 	if by := users(c, x.ID); len(by) > 0 {
 		return nil, apierr.New("ResourceInUseException", "Certificate %s is in use by %s.", x.ID, by[0])
+	}
+	if store.CertificateRequests.Get(c, x.ID) != nil {
+		if err := errors.Join(removeChallenges(c.Tx, x.ID), store.CertificateRequests.Delete(c.Tx, x.ID)); err != nil {
+			return nil, err
+		}
 	}
 	return nil, store.Certificates.Delete(c.Tx, x.ID)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/pasted"
 )
 
@@ -118,12 +119,24 @@ func algorithm(c *x509.Certificate) string {
 }
 
 func toDetail(c *action.Call, x *model.Certificate) *acm.CertificateDetail {
+	out := leafDetail(c, x)
+	if req := store.CertificateRequests.Get(c, x.ID); req != nil {
+		addRequest(c, out, req)
+	}
+	return out
+}
+
+// leafDetail describes a certificate as if it had been imported.
+func leafDetail(c *action.Call, x *model.Certificate) *acm.CertificateDetail {
 	out := &acm.CertificateDetail{
 		CertificateArn: &x.ID, CreatedAt: &x.Created, ImportedAt: &x.Imported, Type: new("IMPORTED"), Status: new("FAILED"), KeyAlgorithm: new(""), InUseBy: users(c, x.ID),
 		RenewalEligibility: new("INELIGIBLE"), Options: &acm.CertificateOptions{CertificateTransparencyLoggingPreference: new("DISABLED")},
-		CertificateKeyPairOrigin: new(keyPairOrigin),
+		CertificateKeyPairOrigin: new(originImported),
 	}
 	block, _ := pem.Decode([]byte(x.Leaf))
+	if block == nil { // it has not been issued yet
+		return out
+	}
 	leaf, err := x509.ParseCertificate(block.Bytes)
 	if err != nil { // a later Go may be stricter than the one that took it
 		return out

@@ -23,6 +23,9 @@ func registerCertificates(r *wire.Registry[*action.Call]) {
 // checkCertificate finds a certificate for a listener.
 func checkCertificate(c *action.Call, id string) error {
 	if x := store.Certificates.Get(c, id); x != nil && x.OwnedBy(c.Account, c.Region) {
+		if x.Leaf == "" {
+			return apierr.New("UnsupportedCertificate", "The certificate '%s' has not been issued yet. Wait until its status is ISSUED", id)
+		}
 		return nil
 	}
 	return apierr.New("CertificateNotFound", "Certificate '%s' not found", apierr.Clip(id))
