@@ -24,6 +24,7 @@ func explainPathCommand() *cobra.Command {
 		Use: "path FROM TO", Short: "Trace a network path and show the rule that decides each hop", Args: cobra.ExactArgs(2),
 		Long: "Show whether FROM can reach TO according to the VPC configuration (the model). FROM and TO are instances (by\n" +
 			"ID or Name tag), network interfaces (eni-...) or internet gateways (igw-...). Either can also be an IP address.\n" +
+			"TO can also be a DNS name in a hosted zone or of a load balancer, which is resolved as FROM would resolve it.\n" +
 			"FROM can also be a Client VPN endpoint (cvpn-endpoint-...), which stands for its clients.\n" +
 			"Each hop is followed by the command that inspects it on the host.\n\n" +
 			"With --live, Mica also sends one real packet on behalf of FROM and shows how the kernel handled it. TO may\n" +

@@ -31,7 +31,8 @@ type Path struct {
 }
 
 // path answers GET /v1/path?from=A&to=B&protocol=tcp&port=443. A and B are instances by id
-// or Name, network interfaces, or internet gateways; either may be an address too. With ipv6=true, the path is that of IPv6.
+// or Name, network interfaces, or internet gateways; either may be an address too, and B a DNS name.
+// With ipv6=true, the path is that of IPv6.
 func (a *API) path(r *http.Request) (any, error) {
 	_, out, err := a.walk(r)
 	return out, err
@@ -101,7 +102,11 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 		if q.Header.Destination = address.Unmap().WithZone(""); q.IPv6 && q.Header.Destination.Is4() {
 			return q, apierr.New("InvalidParameterCombination", "%s is not an IPv6 address: remove --ipv6", address)
 		}
-	} else if q.Destination, err = pathEnd(v, to); err != nil {
+	} else if q.Destination, err = pathEnd(v, to); apierr.Is(err, "InvalidInstanceID.NotFound") && strings.Contains(to, ".") {
+		if q.Header.Destination, err = pathAddress(v, q.Source, to, q.IPv6); err != nil {
+			return q, err
+		}
+	} else if err != nil {
 		return q, err
 	}
 	if q.Header.Source.IsValid() {

@@ -17,7 +17,7 @@ type Records func(zoneID, name string) (sets []*agentpb.RecordSet, exists bool)
 // resolve answers from the VPC's own names and its hosted zones. It asks the host's resolvers for any other name, which may
 // be the end of a CNAME chain.
 func (h *handler) resolve(r, m *dns.Msg, asker string) {
-	q, vpc := r.Question[0], h.vpc()
+	q, vpc := r.Question[0], h.zones.currentVPC()
 	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype) })
 	switch chain := m.Answer; {
 	case outside == "":
@@ -102,8 +102,18 @@ func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
 		return
 	}
 	addresses, owner := &dns.Msg{MsgHdr: m.MsgHdr, Answer: m.Answer[first:]}, m.Answer[first].Header().Name
-	addresses.Answer[0].Header().Name, _ = standardName(h.vpc(), dns.CanonicalName(owner))
+	addresses.Answer[0].Header().Name, _ = standardName(h.zones.currentVPC(), dns.CanonicalName(owner))
 	h.zones.preferZone(addresses, client)
 	m.Answer[first].Header().Name, addresses.Answer[0].Header().Name = owner, owner
 	m.Answer = append(m.Answer[:first], addresses.Answer...)
+}
+
+// currentVPC returns the VPC that the names were last set from, or nil.
+func (z *zones) currentVPC() *agentpb.VPC {
+	z.mu.RLock()
+	defer z.mu.RUnlock()
+	if z.now == nil {
+		return nil
+	}
+	return z.now.vpc
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/http"
 	"strings"
 
 	"golang.org/x/net/idna"
@@ -14,6 +15,8 @@ import (
 
 // serveNames answers on --listen-dns until ctx ends.
 func (s *serverProcess) serveNames(ctx context.Context) error {
+	server := &nameserver.Server{DB: s.bus, Regions: s.cfg.regionNames(), NameServers: s.cfg.NameServers}
+	s.admin.HandleFunc("GET "+PathNameChecks, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, nameChecks(r.Context(), s.cfg, server)) })
 	if s.cfg.ListenDNS == "" {
 		return nil
 	}
@@ -21,7 +24,6 @@ func (s *serverProcess) serveNames(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("listen-dns: %w", err)
 	}
-	server := &nameserver.Server{DB: s.bus, Regions: s.cfg.regionNames(), NameServers: s.cfg.NameServers}
 	go func() { s.end(server.Serve(ctx, udp, tcp)) }()
 	return nil
 }

@@ -222,7 +222,7 @@ func (s *serverProcess) leadership() <-chan struct{} {
 func answeredHere(r *http.Request) bool {
 	return slices.Contains([]string{
 		"/healthz", "/v1/status", "/v1/access", adminapi.PathImageFile, PathLogin, PathTestMail,
-		PathJoining, PathConsoleAddress, PathCertificateChecks,
+		PathJoining, PathConsoleAddress, PathCertificateChecks, PathNameChecks,
 	}, r.URL.Path)
 }
 

@@ -18,6 +18,9 @@ func Addresses(r store.Reader, v *model.VPC, name string, qtype uint16) (address
 	outside = zone.Follow(dns.Question{Name: dns.CanonicalName(name), Qtype: qtype}, m, func(name string) (zone.Result, bool) {
 		name = dns.CanonicalName(name)
 		if addresses, exists := cloudAddresses(r, name); exists {
+			for i, a := range addresses { // within its VPC, a public name leads to the private address
+				addresses[i] = privateIn(r, v.ID, a)
+			}
 			return zone.Result{Answer: addressRecords(name, addresses, qtype)}, true
 		}
 		z, found := zone.Choose(zones, name, func(z *model.HostedZone) (string, bool) { return z.Name, z.Private })
@@ -36,4 +39,18 @@ func Addresses(r store.Reader, v *model.VPC, name string, qtype uint16) (address
 		}
 	}
 	return addresses, outside
+}
+
+// privateIn returns the private address behind a public address if that is in the VPC, and else the address itself.
+func privateIn(r store.Reader, vpc string, public netip.Addr) netip.Addr {
+	eni := store.Interfaces.First(r, "public", public.String())
+	if eni == nil || eni.VPC != vpc {
+		return public
+	}
+	for _, secondary := range eni.Secondary {
+		if secondary.Public == public {
+			return secondary.IP
+		}
+	}
+	return eni.PrivateIP
 }

@@ -325,6 +325,9 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	}
 	request.Cores = lifecycle.CoresOf(&model.Instance{CPUClass: l.instanceType.cpuClass(), CPU: l.cpu})
 	l.requireLANs(&request)
+	if subnet := l.nics[0].subnetIn(c, zones[0]); subnet != nil {
+		lifecycle.RequireZones(c, subnet.VPC, &request)
+	}
 	if l.dualStack(c, zones) {
 		request.Features = append(request.Features, model.FeatureIPv6)
 	}
