@@ -75,6 +75,8 @@ var benches = []bench{
 	{"rule change among 1,000 interfaces / full iptables-restore (s)", 1.0 / 15, "lower", false, ruleChange},
 	{"new connection p50, rule of a 20,000-member group / of none (s)", 1.25, "lower", false, newConnection},
 	{"a host of 1,000 interfaces knows of a moved address (s) / 1 s", 1, "lower", false, movedAddress},
+	{"DNS answers a second, zone of 10,000 records / of 10", 0.9, "higher", false, zoneRates((*benchZone).ask)},
+	{"DNS record changes a second, zone of 10,000 records / of 10", 0.33, "higher", false, zoneRates((*benchZone).change)},
 	{"IPv6 throughput between two guests / IPv4 (GiB/s)", 0.9, "higher", false, ipv6Throughput},
 	{"IPv6 new connections between two guests / IPv4 (a second)", 0.9, "higher", false, ipv6Connections},
 	{"IPv6 membership change in a dual-stack VPC of 20,000 / in an IPv4 VPC (s)", 2, "lower", false, dualStackMembership},
