@@ -158,6 +158,7 @@ export const words = {
     sources: { alarms: "alarms", certificates: "certificates", snapshots: "snapshots" },
     alarm: (name: string) => `Alarm ${name} is in the ALARM state`,
     certificate: (name: string, days: number) => `The certificate for ${name} ${days < 0 ? "has expired" : `expires in ${plural(days, "day")}`}`,
+    notRenewed: "Its automatic renewal has not succeeded.",
     renew: (arn: string) => `Import a new certificate with aws acm import-certificate --certificate-arn ${arn}`,
     unsaved: (n: number, region: string) => `${plural(n, "instance")} in ${region} ${n === 1 ? "has" : "have"} no backup`,
     backUp: (names: readonly string[]) => `${names.slice(0, 3).join(", ")}${names.length > 3 ? " and others" : ""}: at least one volume has no snapshot from the last 7 days. To schedule snapshots, create a lifecycle policy, or turn on backups as the operator.`,

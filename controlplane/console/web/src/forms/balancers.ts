@@ -26,7 +26,7 @@ export async function certificateChoices(region: string): Promise<Choice[]> {
   const choices: Choice[] = [];
   let NextToken: string | undefined;
   do {
-    const page: Page = await target<Page>(region, "acm", "CertificateManager.ListCertificates", { NextToken });
+    const page: Page = await target<Page>(region, "acm", "CertificateManager.ListCertificates", { NextToken, CertificateStatuses: ["ISSUED", "EXPIRED"] });
     for (const c of page.CertificateSummaryList) {
       choices.push({ value: c.CertificateArn, label: w.listener.expires(c.DomainName, new Date(c.NotAfter * 1000).toISOString().slice(0, 10)) });
     }

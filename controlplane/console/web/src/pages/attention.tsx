@@ -18,9 +18,10 @@ const sources: Readonly<Record<keyof typeof w.sources, (region: string) => Promi
   alarms: async (r) => (await cloudwatch(r, "DescribeAlarms", { StateValue: "ALARM", MaxRecords: 20 })).list("MetricAlarms")
     .filter((a) => !a.text("AlarmName").startsWith("TargetTracking-")) // these fire in a group's ordinary work
     .map((a) => ({ text: w.alarm(a.text("AlarmName")), why: a.text("StateReason"), to: "/monitoring" })),
-  certificates: async (r) => (await target<{ CertificateSummaryList: readonly { DomainName: string; CertificateArn: string; NotAfter: number }[] }>(r, "acm", "CertificateManager.ListCertificates", {})).CertificateSummaryList
-    .filter((c) => c.NotAfter * 1000 < Date.now() + 30 * day)
-    .map((c) => ({ text: w.certificate(c.DomainName, Math.floor((c.NotAfter * 1000 - Date.now()) / day)), why: w.renew(c.CertificateArn) })),
+  certificates: async (r) => (await target<{ CertificateSummaryList: readonly { DomainName: string; CertificateArn: string; NotAfter: number; NotBefore: number; Type: string }[] }>(r, "acm", "CertificateManager.ListCertificates", {})).CertificateSummaryList
+    // A requested certificate is renewed when a third of its life is left.
+    .filter((c) => c.NotAfter * 1000 < Date.now() + (c.Type === "IMPORTED" ? 30 * day : (c.NotAfter - c.NotBefore) * 250))
+    .map((c) => ({ text: w.certificate(c.DomainName, Math.floor((c.NotAfter * 1000 - Date.now()) / day)), why: c.Type === "IMPORTED" ? w.renew(c.CertificateArn) : w.notRenewed, to: "/scaling" })),
   snapshots: async (r) => {
     const fresh = (await ec2(r, "DescribeSnapshots", { Owner: ["self"] })).list("snapshotSet").filter((s) => s.text("status") === "completed" && Date.parse(s.text("startTime")) > Date.now() - 7 * day);
     const saved = new Set(fresh.map((s) => s.text("volumeId")));

@@ -14,6 +14,7 @@ import { net } from "../words/network.ts";
 import { balancing, scaling } from "../words/scaling.ts";
 import { words } from "../words.ts";
 import { BalancerPage, Targets } from "./balancer.tsx";
+import { Certificates } from "./certificates.tsx";
 import { ScalingGroupPage, isDeleting } from "./scaling-group.tsx";
 
 const w = words.scaling;
@@ -83,6 +84,7 @@ const Lists = (): VNode => (
       load={async (r) => (await listTargetGroups(r)).map((g) => targetGroupRow(r, g))}
     />
     <Targets />
+    <Certificates />
     <List
       title={w.spot} none={w.noSpot} columns={[["ID"], ["State"], ["Instance", "p2"], ["Type", "p3"], ["Status", "p3 tall"]]}
       load={async (r) => (await ec2(r, "DescribeSpotInstanceRequests")).list("spotInstanceRequestSet").map((s) => spotRow(r, s))}
