@@ -78,6 +78,8 @@ func resources(c *action.Call, name string, in wire.Input) []wire.Resource {
 	switch in := in.(type) {
 	case *acm.ImportCertificateRequest:
 		tagged = len(in.Tags) > 0
+	case *acm.UpdateCertificateOptionsRequest:
+		out = out.With("acm:ValidationMethod", ptr.Val(ptr.Val(in.Options).ValidationMethod))
 	case *acm.RequestCertificateRequest:
 		out, origin, tagged = requestKeys(out, in), originRequested, len(in.Tags) > 0
 	}
