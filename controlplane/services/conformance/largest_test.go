@@ -100,6 +100,7 @@ var few = map[string]string{
 	"AssignIpv6Addresses":                         "an interface has at most 50 addresses and prefixes",
 	"UnassignIpv6Addresses":                       "an interface has at most 50 addresses and prefixes",
 	"ModifyInstanceCpuOptions":                    "the number of cores of one instance",
+	"RequestCertificate":                          "one row with 100 names",
 	"CreateNatGateway":                            "eight addresses",
 	"CreateClientVpnEndpoint":                     "one endpoint",
 	"ModifyClientVpnEndpoint":                     "one endpoint",
