@@ -10,6 +10,9 @@ var Service = &protocol.Service{
 	Version: "2015-12-08", Namespace: "", Target: "CertificateManager", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
+	StoresOnly: map[string]string{
+		"UpdateCertificateOptions": "the CA decides about certificate transparency",
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.
