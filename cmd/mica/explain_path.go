@@ -75,6 +75,12 @@ func printPath(w io.Writer, p *adminapi.Path, prefix string) {
 	}
 	printResult(w, p, p.Result, prefix)
 	printBalanced(w, p, prefix)
+	if p.Encryption != "" {
+		fmt.Fprintf(w, "\nThe path crosses a tunnel between hosts. Encryption: %s.\n", p.Encryption)
+	}
+	for _, s := range p.Mirrors {
+		fmt.Fprintf(w, "\nSession %s mirrors the packets of %s that %s accepts to %s.\n", s.ID, s.Interface, s.Filter, s.Target)
+	}
 	for _, note := range p.Notes {
 		fmt.Fprintf(w, "\n%s\n", note)
 	}

@@ -11,7 +11,7 @@ import (
 var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh password console tunnel stop start restart rm snapshot snapshots rollback clone cd hardware"},
 	{"Images and access", "image aws-config console-login vpn account quota"},
-	{"Operate the cloud", "host lan instance rebalance cluster token backup mail"},
+	{"Operate the cloud", "host lan instance rebalance encryption cluster token backup mail"},
 	{"Troubleshoot", "doctor explain events log"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
 	{otherGroup, "version"},

@@ -118,7 +118,7 @@ func showHostCPU(cmd *cobra.Command, c *adminClient, h *model.Host) {
 	}
 }
 
-// migrationChecks are doctor's checks of CPU models and rebalancing. A machine without a running server has none.
+// migrationChecks are doctor's checks of CPU models, rebalancing and tunnel encryption. A machine without a running server has none.
 func migrationChecks(cmd *cobra.Command) (checks []doctor.Check) {
 	c, err := newAdminClient(cmd)
 	if err != nil {
@@ -129,7 +129,7 @@ func migrationChecks(cmd *cobra.Command) (checks []doctor.Check) {
 	if groups, err := c.cpuModels(ctx); err == nil && len(groups) > 0 {
 		checks = append(checks, cpuModelCheck(groups))
 	}
-	return append(checks, rebalancingChecks(ctx, c)...)
+	return slices.Concat(checks, rebalancingChecks(ctx, c), encryptionChecks(ctx, c))
 }
 
 func cpuModelCheck(groups []cpumodel.Group) doctor.Check {

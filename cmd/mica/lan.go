@@ -308,7 +308,7 @@ func checkLANs(all []adminapi.LANView) []doctor.Check {
 	isolation := doctor.Check{Name: "LAN isolation", Status: doctor.Pass, Detail: "no LAN device leads to the tunnels between hosts"}
 	if len(warnings) > 0 {
 		isolation.Status, isolation.Detail = doctor.Warn, strings.Join(warnings, "; ")
-		isolation.Fix = "move the LAN or the hosts' --underlay to a separate VLAN or device with rp_filter=1, " +
+		isolation.Fix = "run `mica encryption on`, move the LAN or the hosts' --underlay to a separate VLAN or device with rp_filter=1, " +
 			"or grant the LAN only to accounts that you trust"
 	}
 	return []doctor.Check{devices, isolation}

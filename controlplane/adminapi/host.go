@@ -29,6 +29,8 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("DELETE /v1/hosts/{id}", answer(a.removeHost))
 	handle("GET "+PathCPUModels, answer(a.cpuModels))
 	handle("PUT "+PathCPUModels, withBody(a.setCPUModel))
+	handle("GET "+PathEncryption, answer(a.encryption))
+	handle("PUT "+PathEncryption, withBody(a.setEncryption))
 	handle("GET "+PathRebalancing, answer(a.rebalancing))
 	handle("PUT "+PathRebalancing, withBody(a.setRebalancing))
 	handle("GET "+PathRebalancePlan, answer(a.rebalancePlan))

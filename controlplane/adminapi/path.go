@@ -1,13 +1,16 @@
 package adminapi
 
 import (
+	"maps"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/reach"
+	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,6 +25,10 @@ type Path struct {
 	Hosts      map[string]string
 	// NAT are the interfaces of NAT gateways and of a Client VPN endpoint, by their owners' ids.
 	NAT map[string]string
+	// Encryption is the state of the tunnels between hosts, if the path crosses one.
+	Encryption string `json:",omitempty"`
+	// Mirrors are the mirror sessions of the path's interfaces.
+	Mirrors []*model.MirrorSession `json:",omitempty"`
 	// Balanced is set if the walk ends at a network load balancer or a PrivateLink endpoint.
 	Balanced *Balanced `json:",omitempty"`
 	// Notes say what hosts do with IPv6 at the gateways, for people.
@@ -68,6 +75,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 		out.Interfaces[i.ID] = i
 		out.Hosts[i.ID] = hostOf(v, i)
 	}
+	out.addTunnelsAndMirrors(v)
 	return v, out, nil
 }
 
@@ -145,4 +153,15 @@ func pathEnd(v store.Reader, name string) (string, error) {
 		return "", err
 	}
 	return i.ID, nil
+}
+
+func (p *Path) addTunnelsAndMirrors(r store.Reader) {
+	hosts := map[string]bool{}
+	for _, id := range slices.Sorted(maps.Keys(p.Hosts)) {
+		hosts[p.Hosts[id]] = true
+		p.Mirrors = slices.AppendSeq(p.Mirrors, store.MirrorSessions.By(r, "interface", id))
+	}
+	if delete(hosts, ""); len(hosts) > 1 {
+		p.Encryption = encryptionState(tunnels.Settings(r))
+	}
 }

@@ -162,7 +162,7 @@ func farVerdict(s *station, f *Far, source string, outside bool) (Verdict, strin
 			"the network between them was not checked", source, s.eni.VPC, f.Host)
 	case f.Arrived == "" && away:
 		return VerdictDropped, fmt.Sprintf("the packet left %s but did not reach %s; check the tunnel's forwarding entry on the source, the "+
-			"destination's underlay address, and UDP port 4789 (--tunnel-port) between the hosts", source, f.Host)
+			"destination's underlay address, and UDP port 4789 (--tunnel-port) between the hosts, or `mica encryption status` if tunnels are encrypted", source, f.Host)
 	case f.Arrived == "":
 		return VerdictDropped, fmt.Sprintf("the packet did not reach %s, which is on the same host", s.eni.VPC)
 	case !f.Passed:

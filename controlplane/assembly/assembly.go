@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/compute/healthcheck"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
+	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -88,7 +89,7 @@ func New(c Config) (*Server, error) {
 		}),
 	}
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
-	loops.Services = append(append(loops.Services, cpumodel.Loop()), rebalancer.Loops()...)
+	loops.Services = append(append(loops.Services, cpumodel.Loop(), tunnels.Loop()), rebalancer.Loops()...)
 	loops.Services = append(loops.Services, (&healthcheck.Checker{Reach: c.HealthCheckReach}).Loop())
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}

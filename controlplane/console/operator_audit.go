@@ -37,6 +37,7 @@ var operatorActions = map[string]string{
 	"POST lans/*/change":          "ModifyLAN",
 	"POST lans/*/remove":          "DeleteLAN",
 	"PUT cpu-models":              "SetCPUModel",
+	"PUT encryption":              "SetTunnelEncryption",
 	"PUT rebalancing":             "SetRebalancing",
 	"POST quotas":                 "GrantQuota",
 	"PUT backups":                 "ScheduleBackups",

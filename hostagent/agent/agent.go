@@ -180,6 +180,8 @@ type network interface {
 	Leases(b *agentpb.Boot) []string
 	// LANs checks the devices of the assigned LANs.
 	LANs() []*agentpb.LANStatus
+	// Encryption reports the state of the tunnels' encryption, or nil.
+	Encryption() *agentpb.EncryptionStatus
 	// Edge describes the host's BGP sessions and its way out for IPv6.
 	Edge() *agentpb.EdgeStatus
 	// Answers reports whether a guest answers at an interface's primary address.
@@ -288,7 +290,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
 		Set: a.set, Kernel: c.Kernel, Disk: c.Disk, Metrics: c.Metrics, Log: c.Log,
 		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
-		EdgeChanged: a.status.hint,
+		StatusChanged: a.status.hint,
 		Measured: func(m *agentpb.Measurement) {
 			if c.GuestMetrics {
 				a.measured.put(m)
@@ -357,6 +359,9 @@ func (a *Agent) wake(keys []string) {
 			a.templates.loop.Hint(id)
 		case "record": // the resolvers read it from the set
 		case "lan":
+			a.status.hint()
+		case "encryption":
+			network = true
 			a.status.hint()
 		case "nic", "remote":
 			network = network || a.cfg.Kernel != nil // simulated guests reach nobody

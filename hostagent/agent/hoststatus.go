@@ -100,7 +100,7 @@ func (a *Agent) watchHost(ctx context.Context) {
 func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	s := &agentpb.HostStatus{Unready: a.status.unready(time.Now()), Cpu: a.cfg.CPU}
 	s.Machines, s.Firmware = a.machines(ctx), a.firmware()
-	s.Devices = a.hostDevices()
+	s.Devices, s.Encryption = a.hostDevices(), a.net.Encryption()
 	s.Edge = a.net.Edge()
 	s.Lans, s.Processor = a.checkLANs(), a.status.processor.Load()
 	s.Repository, s.RepositoryPlace = a.snapshots.repository(ctx)
@@ -165,7 +165,7 @@ func matters(old, now *agentpb.HostStatus) bool {
 	if !slices.EqualFunc(old.Lans, now.Lans, func(a, b *agentpb.LANStatus) bool { return proto.Equal(a, b) }) {
 		return true
 	}
-	if !proto.Equal(old.Processor, now.Processor) || !proto.Equal(old.Edge, now.Edge) {
+	if !proto.Equal(old.Processor, now.Processor) || !proto.Equal(old.Encryption, now.Encryption) || !proto.Equal(old.Edge, now.Edge) {
 		return true
 	}
 	far := func(a, b int64) bool { return max(a-b, b-a) > max(a/10, 64) }

@@ -36,6 +36,8 @@ type Settings struct {
 	Underlay netip.Addr
 	// TunnelPort is the UDP port where they reach this host; 0 is VXLAN's own.
 	TunnelPort int
+	// WireGuardPort is the first of the two UDP ports of encrypted tunnels; 0 is the default.
+	WireGuardPort int
 	// StorageDir is where images and volumes are: guests do not reach a server that has it.
 	StorageDir string
 }
@@ -61,10 +63,10 @@ type Config struct {
 	ReportNATs func([]*agentpb.NATStatus)
 	// ReportNode receives the status of a load balancer's node, and nil when it ends.
 	ReportNode func(eni string, s *agentpb.NodeStatus)
+	// StatusChanged is called when the host should report its status without waiting for the next interval.
+	StatusChanged func()
 	// Measured receives load balancers' metrics and flow records for log groups.
 	Measured func(*agentpb.Measurement)
-	// EdgeChanged is called when Edge has something new to report. It may be nil.
-	EdgeChanged func()
 }
 
 // Servers are the control plane, as the services of a VPC need it.

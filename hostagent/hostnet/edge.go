@@ -20,8 +20,8 @@ func newSpeaker(c *Config) *bgp.Speaker {
 }
 
 func (c *Config) edgeChanged() {
-	if c.EdgeChanged != nil {
-		c.EdgeChanged()
+	if c.StatusChanged != nil {
+		c.StatusChanged()
 	}
 }
 

@@ -63,6 +63,8 @@ type Network struct {
 
 	outside6 atomic.Pointer[outside6] // nil before the first look
 
+	encryption encryption
+
 	mu       sync.Mutex
 	applied  uint64 // the assignments' revision that the kernel has
 	services map[string]*service
@@ -186,6 +188,7 @@ func (n *Network) apply(ctx context.Context, all bool) error {
 		return err
 	}
 	n.lans.valid = n.lans.valid && !all
+	n.encryption.recheck = n.encryption.recheck || all
 	amended := false
 	v := n.cfg.Set.Look(all)
 	s, err := n.plans.next(v, n.around)
@@ -244,6 +247,7 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	}
 	n.sweepVPNs(wanted)
 	failpoint.Hit("network.before")
+	n.applyEncryption(ctx, assignedEncryption(v.Current()))
 	err := errors.Join(n.applyLANs(ctx, p.lans), do())
 	failpoint.Hit("network.after")
 	n.speaker.Hint()
@@ -256,6 +260,7 @@ func (n *Network) enforce(ctx context.Context, v assigned.View, p *planned, do f
 	if err != nil {
 		return err
 	}
+	n.confirmEncryption()
 	n.mu.Lock()
 	n.applied = v.Rev
 	n.mu.Unlock()

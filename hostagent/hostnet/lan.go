@@ -86,7 +86,7 @@ func (n *Network) LANs() (out []*agentpb.LANStatus) {
 			status.Problem = "cannot list the network devices: " + linksErr.Error()
 		} else if err := kernel.CheckLAN(lan, links); err != nil {
 			status.Problem = err.Error()
-		} else {
+		} else if (plan.Encryption{Accept: assignedEncryption(n.cfg.Set).GetAccept()}).Admission() != plan.AdmitEncrypted {
 			status.Warning = lan.Exposure(links, n.cfg.Underlay)
 		}
 		out = append(out, status)

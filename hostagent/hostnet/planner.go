@@ -64,6 +64,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	out.input, out.errs = networkInput(set, p.cfg.Prefix, p.cfg.PublicPool, over)
 	lans, lanTaps, lanErrs := lanInput(set, p.cfg.Prefix, over)
 	out.lans, out.errs = lans, append(out.errs, lanErrs...)
+	out.errs = append(out.errs, addMirrors(&out.input, set)...)
 	logs := flowLogs(set)
 	for i := range out.input.VPCs {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
@@ -71,6 +72,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	if p.cfg.NetworkRates {
 		bound(&out.input, set)
 	}
+	out.input.Admission = plan.Encryption{Accept: assignedEncryption(set).GetAccept()}.Admission()
 	s.around.describe(&out.input, p.cfg)
 	addGuests6(&out.input.Outside6, set, over)
 	var err error

@@ -155,7 +155,7 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 		Settings: hostnet.Settings{
 			PublicPool: cfg.pool, PoolOnLAN: cfg.PoolOnLAN, MTU: mtu, NetworkRates: cfg.Rates, Underlay: underlay, GuestReach: cfg.reach, Resolvers: cfg.Resolvers,
 			PoolRouted: cfg.poolRouted(), BGP: cfg.bgp, Outside6: cfg.outside6(),
-			LinkMTU: cfg.formerMTU(), TunnelPort: cfg.TunnelPort, StorageDir: cfg.StorageDir,
+			LinkMTU: cfg.formerMTU(), TunnelPort: cfg.TunnelPort, WireGuardPort: cfg.WGPort, StorageDir: cfg.StorageDir,
 		},
 		Zone: cfg.HostZone, Region: cfg.HostZone[:len(cfg.HostZone)-1], Keys: l.keys,
 	}

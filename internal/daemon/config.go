@@ -104,6 +104,7 @@ type Config struct {
 	Resolvers  []string `flag:"guest-resolvers"`
 	EndRevoked bool     `flag:"end-revoked-connections"`
 	TunnelPort int      `flag:"tunnel-port"`
+	WGPort     int      `flag:"wireguard-port"`
 
 	PoolRouted      bool     `flag:"public-pool-routed"`
 	IPv6Outside     string   `flag:"ipv6-outside"`

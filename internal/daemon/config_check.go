@@ -128,6 +128,7 @@ func (c *Config) checkHost() error {
 		c.checkArch(),
 		c.require(cpusErr == nil, "dedicated-cpus", c.DedicatedCPUs, "a list of CPU numbers and ranges, such as 2-7,10-15"),
 		c.require(c.TunnelPort >= 0 && c.TunnelPort <= 65535, "tunnel-port", c.TunnelPort, "a UDP port"),
+		c.require(c.WGPort >= 0 && c.WGPort < 65535, "wireguard-port", c.WGPort, "a UDP port below 65535"),
 		c.require(c.MovePort >= 0 && c.MovePort <= 65535, "migration-port", c.MovePort, "a TCP port, or 0 for none"),
 		c.require(c.SimMemory == "" || sizeErr == nil, "sim-memory", c.SimMemory, "a size such as 512M or 256G"),
 	)

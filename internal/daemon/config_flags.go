@@ -193,6 +193,7 @@ func hostFlags(f *pflag.FlagSet) {
 	f.String("underlay", "", "IPv4 `address` of this host for VXLAN tunnels and live migration between hosts (default: "+
 		"the address that it uses to reach the servers)")
 	f.Int("tunnel-port", 4789, "UDP `port` on which this host receives VXLAN traffic; it can differ between hosts")
+	f.Int("wireguard-port", 7447, "first of two consecutive UDP `port`s on which this host receives encrypted tunnels; it can differ between hosts")
 	bgpFlags(f)
 	f.StringSlice("guest-reach", nil, "IP addresses and CIDR `networks` that guests may connect to, in addition to the internet, "+
 		"such as 192.168.50.0/24")

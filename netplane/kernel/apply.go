@@ -196,7 +196,7 @@ func (k *Kernel) removeOrphans(d plan.Desired) error {
 		}
 		errs = append(errs, k.removeNamespace(name))
 	}
-	return errors.Join(append(errs, k.removeRootLinks(d)...)...)
+	return errors.Join(append(append(errs, k.removeMirrors(d)), k.removeRootLinks(d)...)...)
 }
 
 // removeNamespace deletes the devices itself: the namespace may live on for as long

@@ -18,7 +18,7 @@ import (
 
 // ownLinks are the devices in a VPC's namespace that Mica makes there. Others (a
 // kernel may put tunl0 and the like into every namespace) are left alone.
-var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
+var ownLinks = regexp.MustCompile(`^(gw|probe|(br|vx|px|pl|up|dn|mi|ms)-[0-9a-f]{11}|[a-z0-9-]{1,5}t[0-9a-f]{9})$`)
 
 // peerLink are the ends of peerings.
 var peerLink = regexp.MustCompile(`^px-[0-9a-f]{11}$`)
@@ -120,6 +120,9 @@ func (k *Kernel) removeLinks(n plan.Namespace, have map[string]netlink.Link) err
 	}
 	for _, p := range n.Ports {
 		wanted[p.Name] = ""
+		for _, c := range p.Mirror.Copies {
+			wanted[p.Mirror.Link], wanted[c.Link] = "veth", "vxlan"
+		}
 		if p.Rate != (plan.Rate{}) {
 			wanted[plan.RateName(p.Shaper)] = "ifb"
 			if p.Shared {

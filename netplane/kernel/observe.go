@@ -17,7 +17,7 @@ func (k *Kernel) Cleanup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(k.removeLANs(ctx), k.Apply(ctx, empty)); err != nil {
+	if err := errors.Join(k.removeLANs(ctx), k.ApplyEncryption(ctx, plan.Encryption{}), k.Apply(ctx, empty)); err != nil {
 		return err
 	}
 	k.mu.Lock()

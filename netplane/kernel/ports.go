@@ -128,6 +128,7 @@ func (k *Kernel) applyPort(link, bridge netlink.Link, p plan.Port, state portSta
 	if err := k.applyRate(link, p, state, namespace); err != nil {
 		return err
 	}
+	k.tolerateMirror(p, k.applyMirror(link, p, state, namespace))
 	return k.applyLink(link, nil, p.MTU, namespace)
 }
 

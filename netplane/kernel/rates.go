@@ -34,12 +34,21 @@ func (k *Kernel) applyRate(link netlink.Link, p plan.Port, state portState, name
 }
 
 func (k *Kernel) shape(link netlink.Link, p plan.Port, state portState, namespace string) error {
+	if p.Rate == (plan.Rate{}) && p.Mirror.Active() { // its filters need the hook
+		return errors.Join(k.unshape(link, state, namespace, "tbf", "ingress"), k.dropRedirects(link, state, namespace))
+	}
 	if p.Rate == (plan.Rate{}) {
 		return k.unshape(link, state, namespace, "tbf", "ingress", "clsact")
 	}
 	up, err := k.shaper(plan.RateName(p.Shaper), p, state, namespace)
 	if err != nil {
 		return err
+	}
+	if !p.Shared && p.Mirror.Active() {
+		if err := errors.Join(k.unshape(link, state, namespace, "ingress"), k.applyBucket(link.Attrs().Index, p.Name, p.Rate, state, namespace)); err != nil {
+			return err
+		}
+		return k.redirect(link, lead{"clsact", []way{{netlink.HANDLE_MIN_INGRESS, up}}}, state, namespace)
 	}
 	if !p.Shared {
 		if err := k.unshape(link, state, namespace, "clsact"); err != nil {
@@ -154,7 +163,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		return nil
 	}
 	if hooked {
-		same := true
+		same := l.kind != "clsact" || len(redirects(link)) == len(l.ways)
 		for _, w := range l.ways {
 			filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, w.parent) })
 			if err != nil {
@@ -162,7 +171,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 			}
 			same = same && slices.ContainsFunc(filters, func(f netlink.Filter) bool {
 				u, ok := f.(*netlink.U32)
-				return ok && u.RedirIndex == w.to.Attrs().Index
+				return ok && u.RedirIndex == w.to.Attrs().Index && (l.kind != "clsact" || u.Priority == redirectPriority)
 			})
 		}
 		if same {
@@ -181,7 +190,7 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		}
 		for _, w := range l.ways {
 			err := netlink.FilterAdd(&netlink.U32{
-				FilterAttrs: netlink.FilterAttrs{LinkIndex: index, Parent: w.parent, Priority: 1, Protocol: unix.ETH_P_ALL},
+				FilterAttrs: netlink.FilterAttrs{LinkIndex: index, Parent: w.parent, Priority: redirectPriority, Protocol: unix.ETH_P_ALL},
 				RedirIndex:  w.to.Attrs().Index,
 			})
 			if err != nil {
@@ -194,6 +203,23 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 		k.redirects[key] = l.String()
 	}
 	return err
+}
+
+// redirects lists the filters of a clsact hook that lead to shapers.
+func redirects(link netlink.Link) (found []netlink.Filter) {
+	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
+		filters, _ := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, parent) }) // a port without the hook has none
+		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "u32" })...)
+	}
+	return found
+}
+
+// dropRedirects removes a clsact hook that still leads to shapers.
+func (k *Kernel) dropRedirects(link netlink.Link, state portState, namespace string) error {
+	if len(redirects(link)) == 0 {
+		return nil
+	}
+	return k.unshape(link, state, namespace, "clsact")
 }
 
 func (l lead) names() string {

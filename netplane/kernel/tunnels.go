@@ -153,16 +153,20 @@ const ndaPort = 6
 // setFDBEntry says where the packets to a MAC go. The library knows no ports of entries.
 func (k *Kernel) setFDBEntry(index int, tunnel string, f plan.FDBEntry, namespace string) error {
 	return k.do(fmt.Sprintf("set fdb entry %s at %s on %s%s", f.MAC, f.At(), tunnel, in(namespace)), func() error {
-		req := nl.NewNetlinkRequest(unix.RTM_NEWNEIGH, unix.NLM_F_CREATE|unix.NLM_F_REPLACE|unix.NLM_F_ACK)
-		req.AddData(&netlink.Ndmsg{
-			Family: unix.AF_BRIDGE, Index: uint32(index), State: netlink.NUD_PERMANENT | netlink.NUD_NOARP, Flags: netlink.NTF_SELF,
-		})
-		req.AddData(nl.NewRtAttr(netlink.NDA_DST, f.Host.AsSlice()))
-		req.AddData(nl.NewRtAttr(netlink.NDA_LLADDR, f.MAC))
-		req.AddData(nl.NewRtAttr(ndaPort, binary.BigEndian.AppendUint16(nil, uint16(f.Port))))
-		_, err := req.Execute(unix.NETLINK_ROUTE, 0)
-		return err
+		return addFDBEntry(index, f, unix.NLM_F_REPLACE)
 	})
+}
+
+func addFDBEntry(index int, f plan.FDBEntry, flags int) error {
+	req := nl.NewNetlinkRequest(unix.RTM_NEWNEIGH, unix.NLM_F_CREATE|unix.NLM_F_ACK|flags)
+	req.AddData(&netlink.Ndmsg{
+		Family: unix.AF_BRIDGE, Index: uint32(index), State: netlink.NUD_PERMANENT | netlink.NUD_NOARP, Flags: netlink.NTF_SELF,
+	})
+	req.AddData(nl.NewRtAttr(netlink.NDA_DST, f.Host.AsSlice()))
+	req.AddData(nl.NewRtAttr(netlink.NDA_LLADDR, f.MAC))
+	req.AddData(nl.NewRtAttr(ndaPort, binary.BigEndian.AppendUint16(nil, uint16(f.Port))))
+	_, err := req.Execute(unix.NETLINK_ROUTE, 0)
+	return err
 }
 
 // fdbKey tells entries of tunnels apart.

@@ -79,7 +79,7 @@ func (k *Kernel) updateNamespaces(ctx context.Context, before plan.HostNamespace
 
 // namesOf are the objects that removeOrphans goes by, except ports.
 func namesOf(d plan.Desired) []string {
-	names := slices.Concat(d.Keep, d.Host.KeepLinks)
+	names := slices.Concat(d.Keep, d.Host.KeepLinks, d.MirrorNamespaces())
 	for _, n := range d.Namespaces {
 		names = append(names, n.Name)
 	}

@@ -93,6 +93,7 @@ type Port struct {
 	Ruled  bool   // rules hold the port to its MAC, not the bridge
 	Shaper string // ports with the same one have Rate together,
 	Shared bool   // if there are several
+	Mirror Mirror
 }
 
 // Tunnel is the VXLAN device that joins a subnet's bridge to those of other hosts. It

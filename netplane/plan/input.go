@@ -35,6 +35,8 @@ type Host struct {
 	Underlay netip.Addr
 	// TunnelPort is the UDP port where the other hosts reach it; 0 is VXLAN's own.
 	TunnelPort int
+	// Admission says whether tunnel packets must arrive through WireGuard. See Encryption.
+	Admission Admission
 	// MixedTunnels says that filters cannot tell tunnels apart (they lack xt_u32), so that other
 	// software's at the same port are dropped with what strangers send into ours.
 	MixedTunnels bool
@@ -103,6 +105,8 @@ type Interface struct {
 	SourceDestCheck bool
 	Rate            Rate   // of the whole instance
 	Instance        string // whose interfaces share its rate
+	// Mirrors are its mirror sessions, in order.
+	Mirrors []MirrorSession
 	// NAT says that the interface is a NAT gateway's: what stands behind it is not a guest
 	// but a namespace that the kernel package makes. It has no groups.
 	NAT bool

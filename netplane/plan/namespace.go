@@ -49,7 +49,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 		br := BridgeName(i.SubnetID)
 		n.out.Ports = append(n.out.Ports, Port{
 			Name: n.tap(i), Bridge: br, MAC: i.MAC, MTU: n.host.MTU, ENI: i.ID, Rate: i.Rate,
-			Shaper: cmp.Or(i.Instance, i.ID), Ruled: n.host.Unlocked,
+			Shaper: cmp.Or(i.Instance, i.ID), Ruled: n.host.Unlocked, Mirror: n.mirror(i),
 		})
 		for _, a := range i.Addresses() {
 			n.out.Neighbours = append(n.out.Neighbours, Neighbour{br, a.IP, i.MAC})

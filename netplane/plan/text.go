@@ -60,7 +60,7 @@ func (n Namespace) write(b *strings.Builder) {
 				fmt.Fprintf(b, " with all of %s", p.Shaper)
 			}
 		}
-		b.WriteByte('\n')
+		b.WriteString("\n" + p.Mirror.String())
 	}
 	for _, t := range n.Tunnels {
 		fmt.Fprintf(b, "  tunnel %s in %s vni %d from %s port %d mtu %d\n", t.Name, t.Bridge, t.VNI, t.Local, t.Port, t.MTU)

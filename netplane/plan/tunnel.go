@@ -48,7 +48,13 @@ func (r *HostNamespace) guardTunnels(h Host, vnis []int, members []Remote) {
 	guard := Chain{Name: r.ChainPrefix + "TUNNELS"}
 	for _, a := range sortedKeys(from) {
 		// To the address that hosts use among themselves: they keep their guests from that one.
-		guard.Rules = append(guard.Rules, fmt.Sprintf("-s %s/32 -d %s/32 -j RETURN", a, h.Underlay))
+		between := fmt.Sprintf("-s %s/32 -d %s/32", a, h.Underlay)
+		if h.Admission != AdmitPlain { // accepted, because the owner's firewall does not know these devices
+			guard.Rules = append(guard.Rules, fmt.Sprintf("%s -i %s+ -j ACCEPT", between, WireGuardPattern(h.Prefix)))
+		}
+		if h.Admission != AdmitEncrypted {
+			guard.Rules = append(guard.Rules, between+" -j RETURN")
+		}
 	}
 	if h.MixedTunnels {
 		guard.Rules = append(guard.Rules, "-j DROP")

@@ -58,6 +58,9 @@ func (a *assigner) because(of source) bool {
 		h := store.Hosts.Get(a.r, a.host)
 		if h != nil && h.Underlay.IsValid() {
 			a.needs[machines] = true
+			if slices.Contains(h.Features, model.FeatureEncryptedTunnels) {
+				a.needs[tunnelKeys] = true
+			}
 		}
 		if h != nil && slices.Contains(h.Features, model.FeatureHostedZones) {
 			a.needs[answersZones] = true
@@ -92,6 +95,7 @@ func (a *assigner) boots(instance string) (there bool) {
 		}
 		a.boot(b, i)
 		a.flowLogs(i)
+		a.mirrors(i)
 		a.needs["vpc "+i.VPCID] = true
 		for _, n := range a.interfaces(i) {
 			for _, g := range n.Groups {
@@ -116,6 +120,8 @@ func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) 
 		return a.group(id, kind == "rules")
 	case "list":
 		return a.list(id), nil, nil
+	case "encryption":
+		return a.encryption(), nil, nil
 	case "flowlog":
 		return a.flowLog(id), nil, nil
 	}

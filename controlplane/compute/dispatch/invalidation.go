@@ -91,7 +91,7 @@ func matters(x store.Write) bool {
 		return !alike(was, is, func(h *model.Host) {
 			h.Up, h.UpChanged, h.Cordoned, h.Draining = false, h.Registered, false, false
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
-			h.LANs = model.HostLANs{}
+			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
 			h.Edge = model.HostEdge{IPv6: model.HostIPv6{Addresses: h.Edge.IPv6.Addresses}}
 			h.Machine, h.Failing, h.Repository, h.RepositoryPlace = "", model.Failing{}, "", ""
 		})

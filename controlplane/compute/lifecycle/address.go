@@ -98,7 +98,7 @@ func nth(p netip.Prefix, n uint32) netip.Addr {
 func dropInterfaces(tx *store.Tx, i *model.Instance) error {
 	for eni := range store.Interfaces.By(tx, "instance", i.ID) {
 		if eni.DeleteOnTermination {
-			if err := errorsOf(LooseElasticIPs(tx, eni.ID, nil), store.Interfaces.Delete(tx, eni.ID)); err != nil {
+			if err := errorsOf(LooseElasticIPs(tx, eni.ID, nil), EndMirrorSessions(tx, eni.ID), store.Interfaces.Delete(tx, eni.ID)); err != nil {
 				return err
 			}
 			continue

@@ -21,6 +21,7 @@ type HostReport struct {
 	Firmware                    []string
 	Repository, RepositoryPlace string
 	LANs                        []LANReport
+	Encryption                  model.HostEncryption
 	Edge                        model.HostEdge
 }
 
@@ -36,6 +37,7 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.Unready, next.CPU = clip(r.Unready), clip(r.CPU)
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
+	reportEncryption(tx, &next, r.Encryption)
 	if tx.Knows(11) {
 		next.Edge = r.Edge
 	}

@@ -235,6 +235,7 @@ func CheckForeign(t *testing.T, registry *wire.Registry[*action.Call], w World) 
 	w.place(t)
 	w.network(t)
 	w.gateways(t)
+	w.mirrors(t)
 	w.filter(t)
 	w.market(t)
 	for i, text := range w.full(t) {

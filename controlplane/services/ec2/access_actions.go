@@ -25,6 +25,19 @@ var access = map[string]string{
 	"CancelSpotFleetRequests":    "spot-fleet-request",
 	"DescribeSpotFleetInstances": "spot-fleet-request",
 
+	// Traffic mirroring.
+	"CreateTrafficMirrorTarget":                "+traffic-mirror-target network-interface",
+	"DeleteTrafficMirrorTarget":                "traffic-mirror-target",
+	"CreateTrafficMirrorFilter":                "+traffic-mirror-filter",
+	"ModifyTrafficMirrorFilterNetworkServices": "traffic-mirror-filter",
+	"DeleteTrafficMirrorFilter":                "traffic-mirror-filter",
+	"CreateTrafficMirrorFilterRule":            "+traffic-mirror-filter-rule traffic-mirror-filter",
+	"ModifyTrafficMirrorFilterRule":            "traffic-mirror-filter-rule traffic-mirror-filter",
+	"DeleteTrafficMirrorFilterRule":            "traffic-mirror-filter-rule traffic-mirror-filter",
+	"CreateTrafficMirrorSession":               "+traffic-mirror-session network-interface traffic-mirror-target traffic-mirror-filter",
+	"ModifyTrafficMirrorSession":               "traffic-mirror-session traffic-mirror-target traffic-mirror-filter",
+	"DeleteTrafficMirrorSession":               "traffic-mirror-session",
+
 	// Instances.
 	"StartInstances":                              "instance",
 	"StopInstances":                               "instance",

@@ -86,6 +86,10 @@ func (r *accessOf) indirectIDs(in wire.Input) (out []string) {
 		for _, s := range in.SubnetConfigurations {
 			out = append(out, ptr.Val(ptr.Val(s).SubnetId))
 		}
+	case *gen.ModifyTrafficMirrorFilterRuleRequest:
+		out = append(out, ptr.Val(ownRow(r, store.MirrorRules, ptr.Val(in.TrafficMirrorFilterRuleId))).Filter)
+	case *gen.DeleteTrafficMirrorFilterRuleRequest:
+		out = append(out, ptr.Val(ownRow(r, store.MirrorRules, ptr.Val(in.TrafficMirrorFilterRuleId))).Filter)
 	case *gen.DisassociateAddressRequest:
 		out = append(out, ptr.Val(r.addressNamed()).Interface)
 	case *gen.CreateNetworkInsightsPathRequest:

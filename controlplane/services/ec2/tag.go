@@ -60,6 +60,7 @@ var taggables = []resource.Taggable{
 	resource.NewType("import-image-task", resource.ImportImageTaskKind, store.ImageTasks).Taggable(),
 	resource.NewType("import-snapshot-task", resource.ImportSnapshotTaskKind, store.ImageTasks).Taggable(),
 	resource.LaunchTemplates.Taggable(),
+	resource.MirrorTargets.Taggable(), resource.MirrorFilters.Taggable(), resource.MirrorRules.Taggable(), resource.MirrorSessions.Taggable(),
 	resource.NATGateways.Taggable(),
 	resource.SpotRequests.Taggable(), resource.Fleets.Taggable(), resource.SpotFleets.Taggable(),
 	resource.ConnectEndpoints.Taggable(),

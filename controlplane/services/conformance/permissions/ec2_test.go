@@ -88,6 +88,10 @@ func ec2Rows(w *world) {
 			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),
 			store.PrefixLists.Put(tx, &model.PrefixList{ID: id("pl", "PrefixListId"), Owned: own, Tags: tags}),
 			store.VPCEndpoints.Put(tx, &model.VPCEndpoint{ID: id("vpce", "VpcEndpointId"), Owned: own, Tags: tags, VPC: vpc, Service: "ssm"}),
+			store.MirrorTargets.Put(tx, &model.MirrorTarget{ID: id("tmt", "TrafficMirrorTargetId"), Owned: own, Tags: tags}),
+			store.MirrorFilters.Put(tx, &model.MirrorFilter{ID: id("tmf", "TrafficMirrorFilterId"), Owned: own, Tags: tags}),
+			store.MirrorRules.Put(tx, &model.MirrorRule{ID: id("tmfr", "TrafficMirrorFilterRuleId"), Owned: own, Tags: tags, Filter: w.values["TrafficMirrorFilterId"]}),
+			store.MirrorSessions.Put(tx, &model.MirrorSession{ID: id("tms", "TrafficMirrorSessionId"), Owned: own, Tags: tags}),
 			store.VPCEndpointServices.Put(tx, &model.VPCEndpointService{ID: id(ids.EndpointService, "ServiceId"), Owned: own, Tags: tags}),
 			store.ClientVPNEndpoints.Put(tx, &model.ClientVPNEndpoint{
 				ID: id(ids.ClientVPN, "ClientVpnEndpointId"), Owned: own, Tags: tags, ServerCertificate: "server", ClientAuthority: "client", LogGroup: "vpn",

@@ -69,6 +69,7 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerEndpoints(r)
 	a.registerDHCPChanges(r)
 	a.registerFlowLogs(r)
+	a.registerMirroring(r)
 	a.registerInsights(r)
 	a.registerGroupReferences(r)
 }

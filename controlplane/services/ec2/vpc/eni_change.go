@@ -2,6 +2,7 @@ package vpc
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -273,7 +274,7 @@ func (a *API) deleteNetworkInterface(c *action.Call, in *gen.DeleteNetworkInterf
 // deleteInterface removes an interface; its addresses are free at once, its Elastic IPs
 // stay their owner's.
 func deleteInterface(tx *store.Tx, id string) error {
-	if err := lifecycle.LooseElasticIPs(tx, id, nil); err != nil {
+	if err := errors.Join(lifecycle.LooseElasticIPs(tx, id, nil), lifecycle.EndMirrorSessions(tx, id)); err != nil {
 		return err
 	}
 	return store.Interfaces.Delete(tx, id)

@@ -82,6 +82,7 @@ func Quotas() []quota.Quota {
 func FilterQuotas() []quota.Quota {
 	return []quota.Quota{
 		quotaGroupRules, InterfaceGroupsQuota, quotaGroups, quotaACLs, quotaACLEntries, quotaInterfaces, quotaPrefixLists, quotaPrefixEntries, quotaFlowLogs,
+		quotaMirrorTargets, quotaMirrorFilters,
 		quotaInsightsPaths, quotaInsightsAnalyses, quotaGatewayEndpoints, quotaInterfaceEndpoints,
 	}
 }

@@ -19,6 +19,8 @@ func QuotaUsage() map[string]resource.Usage {
 		AddressesQuota.Name:        resource.Total(store.ElasticIPs, nil),
 		quotaInterfaces.Name:       resource.Total(store.Interfaces, nil),
 		quotaPrefixLists.Name:      resource.Total(store.PrefixLists, nil),
+		quotaMirrorTargets.Name:    resource.Total(store.MirrorTargets, nil),
+		quotaMirrorFilters.Name:    resource.Total(store.MirrorFilters, nil),
 		quotaInsightsPaths.Name:    resource.Total(store.InsightsPaths, nil),
 		quotaInsightsAnalyses.Name: resource.Total(store.InsightsAnalyses, nil),
 		quotaGatewayEndpoints.Name: resource.Total(store.VPCEndpoints, func(e *model.VPCEndpoint) bool { return e.Gateway }),

@@ -5,6 +5,9 @@ import { Failure, ec2, pages, sleep, type Node, type Params } from "./api.ts";
 
 /** The action, list member and ID member of each kind. */
 const listings = {
+  mirrorSession: ["DescribeTrafficMirrorSessions", "trafficMirrorSessionSet", "trafficMirrorSessionId"],
+  mirrorTarget: ["DescribeTrafficMirrorTargets", "trafficMirrorTargetSet", "trafficMirrorTargetId"],
+  mirrorFilter: ["DescribeTrafficMirrorFilters", "trafficMirrorFilterSet", "trafficMirrorFilterId"],
   vpc: ["DescribeVpcs", "vpcSet", "vpcId"],
   subnet: ["DescribeSubnets", "subnetSet", "subnetId"],
   table: ["DescribeRouteTables", "routeTableSet", "routeTableId"],

@@ -19,6 +19,7 @@ import { DedicatedCores } from "./host-cores.tsx";
 import { BGPSessions } from "./host-edge.tsx";
 import { HostGraphs } from "./host-graphs.tsx";
 import { FoldedLog } from "./log.tsx";
+import { Encryption } from "./encryption.tsx";
 import { Rebalancing } from "./rebalancing.tsx";
 import { Servers } from "./servers.tsx";
 
@@ -40,7 +41,7 @@ export function Hosts(): VNode {
       <DedicatedCores hosts={c.hosts} />
       <BGPSessions hosts={c.hosts} />
       {graphed !== undefined && <HostGraphs host={graphed} all={c.hosts} />}
-      {c.hosts.length > 1 && <><CPUModels /><Rebalancing /></>}
+      {c.hosts.length > 1 && <><CPUModels /><Rebalancing /><Encryption /></>}
       {cluster !== "alone" && <Servers of={cluster} />}
       <FoldedLog />
     </Frame>

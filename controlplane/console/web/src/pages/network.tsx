@@ -18,6 +18,7 @@ import { RouteTable, RouteTables } from "./routes.tsx";
 import { Acl, Group } from "./rules.tsx";
 import { SecurityGroups } from "./security-groups.tsx";
 import { LANs } from "./lans.tsx";
+import { Mirroring } from "./mirroring.tsx";
 import { Matrix } from "./matrix.tsx";
 import { Packet } from "./packet.tsx";
 import { PrivateLink } from "./privatelink.tsx";
@@ -35,10 +36,11 @@ const written = 6, squares = 200;
 const paths = {
   map: "/network", matrix: "/network/reach", vpcs: "/network/vpcs", subnets: "/network/subnets", routes: "/network/routes",
   gateways: "/network/gateways", groups: "/network/rules", addresses: "/network/addresses", dns: "/network/dns", lans: "/network/lans",
-  vpn: "/network/vpn", privatelink: "/network/privatelink",
+  vpn: "/network/vpn", privatelink: "/network/privatelink", mirroring: "/network/mirroring",
 } as const;
 
 export function Network({ tab }: { tab: string }): VNode {
+  if (tab === "mirroring") return <Page at="mirroring" command="aws ec2 describe-traffic-mirror-sessions"><Mirroring /></Page>;
   if (tab === "reach") return <Page at="matrix" command="mica explain path i-... i-... --protocol tcp --port 22"><Matrix /></Page>;
   if (tab === "rules") return <Page at="groups" command="aws ec2 describe-security-groups"><SecurityGroups /></Page>;
   if (tab === "addresses") return <Page at="addresses" command="aws ec2 describe-addresses"><Addresses /></Page>;

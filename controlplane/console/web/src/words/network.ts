@@ -4,7 +4,7 @@ import { plural } from "../words.ts";
 export const net = {
   tabs: {
     map: "Map", matrix: "Reachability", vpcs: "VPCs", subnets: "Subnets", routes: "Routes", gateways: "Gateways", groups: "Rules", addresses: "Elastic IPs",
-    dns: "DNS", lans: "LANs", vpn: "Client VPN", privatelink: "PrivateLink",
+    dns: "DNS", lans: "LANs", vpn: "Client VPN", privatelink: "PrivateLink", mirroring: "Mirroring",
   },
   name: "Name",
   edit: "Edit",
@@ -20,7 +20,7 @@ export const net = {
     vpc: "VPC", subnet: "subnet", table: "route table", acl: "network ACL", group: "security group", internet: "internet gateway",
     egress: "egress-only gateway", nat: "NAT gateway", address: "Elastic IP", instance: "instance", interface: "network interface",
     balancer: "load balancer", endpoint: "VPC endpoint", peering: "peering connection", vpn: "virtual private gateway",
-    clientVpn: "Client VPN endpoint",
+    clientVpn: "Client VPN endpoint", mirrorSession: "mirror session", mirrorTarget: "mirror target", mirrorFilter: "mirror filter",
   },
   vpc: {
     title: "VPCs",

@@ -1,0 +1,61 @@
+package dispatch
+
+import (
+	"encoding/base64"
+	"net/netip"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// tunnelKeys is the name of the item with the encryption of tunnels and all hosts' public keys.
+const tunnelKeys = "encryption all"
+
+// encryption returns nil in a cluster that has never encrypted.
+func (a *assigner) encryption() *agentpb.Item {
+	s := store.TunnelEncryption.Get(a.r, model.TunnelEncryptionID)
+	if s == nil {
+		return nil
+	}
+	out := &agentpb.Encryption{Step: s.Step, Send: s.Send, Accept: s.Accept}
+	item := &agentpb.Item{Key: keyOf(tunnelKeys), Value: &agentpb.Item_Encryption{Encryption: out}}
+	if s.Next != s.Send {
+		out.Probe = s.Next
+	}
+	if s.Send == 0 && len(s.Accept) < 2 {
+		return item
+	}
+	// A reinstalled machine joins as a new host with the address of its old one.
+	owner := map[netip.Addr]*model.Host{}
+	for h := range store.Hosts.List(a.r) {
+		if other := owner[h.Underlay]; h.Underlay.IsValid() && (other == nil || h.Registered.After(other.Registered)) {
+			owner[h.Underlay] = h
+		}
+	}
+	for h := range store.Hosts.List(a.r) {
+		if o := owner[h.Underlay]; o == nil || o.ID != h.ID {
+			continue
+		}
+		peer := &agentpb.Encryption_Peer{HostId: h.ID, Underlay: h.Underlay.String(), TunnelPort: int32(h.TunnelPort)}
+		for _, k := range h.Encryption.Keys {
+			peer.Keys = append(peer.Keys, &agentpb.TunnelKey{Generation: k.Generation, PublicKey: k.Public, Port: int32(k.Port)})
+		}
+		out.Peers = append(out.Peers, peer)
+	}
+	return item
+}
+
+// fromEncryptionStatus drops keys that other hosts could not use, and bounds the lists.
+func fromEncryptionStatus(s *agentpb.EncryptionStatus) model.HostEncryption {
+	const mostKeys, mostSilent, keySize = 2, 32, 32
+	out := model.HostEncryption{Step: s.GetStep(), Waiting: int(s.GetWaiting()), Problem: s.GetProblem(), Userspace: s.GetUserspace()}
+	out.Silent = s.GetSilent()[:min(len(s.GetSilent()), mostSilent)]
+	for _, k := range s.GetKeys() {
+		key, err := base64.StdEncoding.DecodeString(k.PublicKey)
+		if err == nil && len(key) == keySize && k.Port > 0 && k.Port < 1<<16 && len(out.Keys) < mostKeys {
+			out.Keys = append(out.Keys, model.TunnelKey{Generation: k.Generation, Public: k.PublicKey, Port: int(k.Port)})
+		}
+	}
+	return out
+}

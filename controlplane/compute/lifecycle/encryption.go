@@ -1,0 +1,30 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// CannotEncrypt is why a host without the current tunnel key takes no guests: they would not reach those of other hosts.
+const CannotEncrypt = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
+
+// HasTunnelKey reports whether a host has reported its key of a generation.
+func HasTunnelKey(e model.HostEncryption, generation int64) bool {
+	return slices.ContainsFunc(e.Keys, func(k model.TunnelKey) bool { return k.Generation == generation })
+}
+
+// reportEncryption writes a host's report into its row.
+func reportEncryption(tx *store.Tx, h *model.Host, e model.HostEncryption) {
+	s := store.TunnelEncryption.Get(tx, model.TunnelEncryptionID)
+	if s == nil {
+		return
+	}
+	e.Problem = clip(e.Problem)
+	h.Encryption = e
+	if s.Send != 0 && h.Underlay.IsValid() && !HasTunnelKey(e, s.Send) {
+		h.Unready = cmp.Or(h.Unready, CannotEncrypt)
+	}
+}

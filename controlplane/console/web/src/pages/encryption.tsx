@@ -1,0 +1,82 @@
+/** The encryption of the tunnels between hosts, on the Hosts page. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { done, json } from "../data/api.ts";
+import { openForm, type Form } from "../parts/form.ts";
+import { Condition } from "../parts/mark.tsx";
+import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { useResource } from "../parts/use-resource.ts";
+import { encryptionWords as w } from "../words/encryption.ts";
+
+interface Host {
+  readonly ID: string;
+  readonly Name: string;
+  readonly Up: boolean;
+  readonly PublicKey: string;
+  readonly Userspace: boolean;
+  readonly Problem: string;
+}
+
+interface State {
+  readonly State: keyof typeof w.states;
+  readonly RotateEverySeconds: number;
+  readonly Hosts: readonly Host[];
+}
+
+const day = 86400;
+const daysOf = (s: State): number => Math.round((s.RotateEverySeconds / day) * 100) / 100;
+
+async function change(body: object, command: string, changed: () => void): Promise<void> {
+  await json("operator/encryption", "PUT", body);
+  done({ command: `mica encryption ${command}` });
+  changed();
+}
+
+const onForm = (now: State, changed: () => void): Form => ({
+  action: w.turnOn,
+  text: w.turnOnText,
+  fields: [{ kind: "number", name: "days", label: w.every, help: w.everyHelp, min: 0, max: 3650, step: "any", initial: daysOf(now) }],
+  run: (v) => {
+    const hours = Math.round(v.number("days") * 24);
+    return change({ enabled: true, rotate_every_seconds: hours * 3600 }, `on --rotate-every ${hours}h`, changed);
+  },
+});
+
+const offForm = (changed: () => void): Form => ({ action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }, "off", changed) });
+
+function Status({ of }: { of: Host }): VNode {
+  if (of.Problem !== "") return <Condition is="failed">{of.Problem}</Condition>;
+  return of.Up ? <Condition is="running">{of.Userspace ? w.userspace : w.ok}</Condition> : <Condition is="stopped">{w.down}</Condition>;
+}
+
+/** A change of the key loads the section again. */
+export function Encryption(): VNode {
+  const [round, setRound] = useState(0);
+  return <Section key={round} changed={() => setRound((n) => n + 1)} />;
+}
+
+function Section({ changed }: { changed: () => void }): VNode | null {
+  const [state, failure] = useResource(() => json<State>("operator/encryption"), true);
+  const [busy, wrong, run] = useWork();
+  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><Wrong of={failure} /></Part>;
+  const enabled = state.State !== "off" && state.State !== "turning off";
+  return (
+    <Part title={w.title} more={
+      <span class="push row wrap">
+        {state.State === "on" && <button class="btn small" disabled={busy} onClick={() => run(() => change({ rotate: true }, "rotate", changed))}>{w.rotate}</button>}
+        <button class="btn small" onClick={() => openForm(enabled ? offForm(changed) : onForm(state, changed))}>{enabled ? w.turnOff : w.turnOn}…</button>
+      </span>
+    }>
+      <Wrong of={wrong ?? failure} />
+      <p class="quiet">{w.states[state.State]} {enabled && w.rotation(daysOf(state))}</p>
+      {state.State !== "off" && state.Hosts.length > 0 && (
+        <table class="table">
+          <thead><tr><th>{w.columns.host}</th><th class="p2">{w.columns.key}</th><th>{w.columns.status}</th></tr></thead>
+          <tbody>{state.Hosts.map((h) => (
+            <tr key={h.ID}><td>{h.Name}</td><td class="p2"><code>{h.PublicKey}</code></td><td class="tall"><Status of={h} /></td></tr>
+          ))}</tbody>
+        </table>
+      )}
+    </Part>
+  );
+}

@@ -1,0 +1,156 @@
+package vpc
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+const maxVNI = 1<<24 - 1
+
+func registerMirrorSessions(r *wire.Registry[*action.Call]) {
+	const session = "traffic-mirror-session"
+	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorSession", Resource: session, Mutates: true, Partial: "packets are never truncated"}, createMirrorSession)
+	wire.Check(r, "CreateTrafficMirrorSession", func(in *gen.CreateTrafficMirrorSessionRequest) error {
+		return resource.CheckTagSpecs(in.TagSpecifications, session)
+	})
+	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorSessions", Resource: session}, describeMirrorSessions)
+	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorSession", Resource: session, Mutates: true}, modifyMirrorSession)
+	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorSession", Resource: session, Mutates: true}, deleteMirrorSession)
+}
+
+func randomVNI() int { return 1 + rand.IntN(maxVNI) }
+
+func createMirrorSession(c *action.Call, in *gen.CreateTrafficMirrorSessionRequest) (*gen.CreateTrafficMirrorSessionResult, error) {
+	s := &model.MirrorSession{
+		ID: ids.New(ids.MirrorSession), Owned: c.Owner(), Description: ptr.Val(in.Description), Interface: *in.NetworkInterfaceId,
+		Target: *in.TrafficMirrorTargetId, Filter: *in.TrafficMirrorFilterId, Number: int(*in.SessionNumber),
+		VNI: int(ptr.Or(in.VirtualNetworkId, int64(randomVNI()))),
+	}
+	var err error
+	if s.Tags, err = mirrorTags(resource.MirrorSessions.Name, in.TagSpecifications, nil); err != nil {
+		return nil, err
+	}
+	if err := checkMirrorSource(c, s.Interface); err != nil {
+		return nil, err
+	}
+	c.Made = s.ID
+	return &gen.CreateTrafficMirrorSessionResult{TrafficMirrorSession: toMirrorSession(s), ClientToken: in.ClientToken}, putMirrorSession(c, s)
+}
+
+func checkMirrorSource(c *action.Call, id string) error {
+	i, err := resource.Interfaces.Require(c, id)
+	switch {
+	case err != nil:
+		return err
+	case i.Instance == "" || i.LAN != "":
+		return apierr.New("NetworkInterfaceNotSupported", "The source %s must be attached to an instance, and not be on a LAN.", id)
+	case store.MirrorTargets.Has(c, "interface", id):
+		return apierr.New("NetworkInterfaceNotSupported", "The network interface %s is a traffic mirror target, so it cannot be a source.", id)
+	}
+	for b := range store.Boots.By(c, "instance", i.Instance) {
+		if h := store.Hosts.Get(c, b.Host); b.Phase < model.PhaseEnded && h != nil && !slices.Contains(h.Features, model.FeatureMirroring) {
+			return apierr.New("NetworkInterfaceNotSupported", "The host of %s runs a release that cannot mirror traffic. Ask the operator to upgrade it.", i.Instance)
+		}
+	}
+	return nil
+}
+
+func modifyMirrorSession(c *action.Call, in *gen.ModifyTrafficMirrorSessionRequest) (*gen.ModifyTrafficMirrorSessionResult, error) {
+	old, err := resource.MirrorSessions.Require(c, *in.TrafficMirrorSessionId)
+	if err != nil {
+		return nil, err
+	}
+	s := *old
+	for _, field := range in.RemoveFields {
+		switch field {
+		case "packet-length": // it is never set
+		case "description":
+			s.Description = ""
+		case "virtual-network-id":
+			s.VNI = randomVNI()
+		default:
+			return nil, resource.CheckOneOf("removeField", &field, "packet-length", "description", "virtual-network-id")
+		}
+	}
+	s.Target, s.Filter = ptr.Or(in.TrafficMirrorTargetId, s.Target), ptr.Or(in.TrafficMirrorFilterId, s.Filter)
+	s.Number, s.VNI = int(ptr.Or(in.SessionNumber, int64(s.Number))), int(ptr.Or(in.VirtualNetworkId, int64(s.VNI)))
+	s.Description = ptr.Or(in.Description, s.Description)
+	return &gen.ModifyTrafficMirrorSessionResult{TrafficMirrorSession: toMirrorSession(&s)}, putMirrorSession(c, &s)
+}
+
+// putMirrorSession stores a session if it is valid.
+func putMirrorSession(c *action.Call, s *model.MirrorSession) error {
+	target, targetErr := resource.MirrorTargets.Require(c, s.Target)
+	_, filterErr := resource.MirrorFilters.Require(c, s.Filter)
+	err := cmp.Or(targetErr, filterErr,
+		checkRange("sessionNumber", s.Number, 1, maxMirrorNumber), checkRange("virtualNetworkId", s.VNI, 1, maxVNI), checkMirrorDescription(s.Description))
+	if err != nil {
+		return err
+	}
+	to, err := mirrorTargetVPC(c, target)
+	if err != nil {
+		return err
+	}
+	from := store.Interfaces.Get(c, s.Interface).VPC
+	peered := slices.ContainsFunc(slices.Collect(store.Peerings.By(c, "vpc", from)), func(p *model.Peering) bool { return isActive(p) && p.Other(from).VPC == to })
+	if from != to && !peered {
+		return apierr.New("InvalidTrafficMirrorTarget", "The target %s must be in the source's VPC, or in a VPC that is peered with it.", s.Target)
+	}
+	others := 0
+	for other := range store.MirrorSessions.By(c, "interface", s.Interface) {
+		if other.ID == s.ID {
+			continue
+		}
+		if others++; other.Number == s.Number {
+			return apierr.New("InvalidParameterValue", "The session %s of %s already has the number %d.", other.ID, s.Interface, s.Number)
+		}
+	}
+	if others >= mirrorSessionsPerInterface {
+		return apierr.New("TrafficMirrorSessionsPerInterfaceLimitExceeded", "A network interface can have at most %d sessions.", mirrorSessionsPerInterface)
+	}
+	return store.MirrorSessions.Put(c.Tx, s)
+}
+
+var mirrorSessionListing = resource.MirrorSessions.Listing("DescribeTrafficMirrorSessions", mirrorPages, resource.Fields[*model.MirrorSession]{
+	"description":               func(s *model.MirrorSession) []string { return resource.StringValue(s.Description) },
+	"network-interface-id":      func(s *model.MirrorSession) []string { return resource.StringValue(s.Interface) },
+	"owner-id":                  func(s *model.MirrorSession) []string { return resource.StringValue(s.Account) },
+	"packet-length":             func(*model.MirrorSession) []string { return nil },
+	"session-number":            func(s *model.MirrorSession) []string { return resource.IntValue(s.Number) },
+	"traffic-mirror-filter-id":  func(s *model.MirrorSession) []string { return resource.StringValue(s.Filter) },
+	"traffic-mirror-session-id": func(s *model.MirrorSession) []string { return resource.StringValue(s.ID) },
+	"traffic-mirror-target-id":  func(s *model.MirrorSession) []string { return resource.StringValue(s.Target) },
+	"virtual-network-id":        func(s *model.MirrorSession) []string { return resource.IntValue(s.VNI) },
+})
+
+func describeMirrorSessions(c *action.Call, in *gen.DescribeTrafficMirrorSessionsRequest) (*gen.DescribeTrafficMirrorSessionsResult, error) {
+	rows, next, err := mirrorSessionListing.Page(c, in.TrafficMirrorSessionIds, in.Filters, in.MaxResults, in.NextToken)
+	return &gen.DescribeTrafficMirrorSessionsResult{TrafficMirrorSessions: kit.Map(rows, toMirrorSession), NextToken: next}, err
+}
+
+func toMirrorSession(s *model.MirrorSession) *gen.TrafficMirrorSession {
+	return &gen.TrafficMirrorSession{
+		TrafficMirrorSessionId: &s.ID, TrafficMirrorTargetId: &s.Target, TrafficMirrorFilterId: &s.Filter, NetworkInterfaceId: &s.Interface, OwnerId: &s.Account,
+		SessionNumber: new(int64(s.Number)), VirtualNetworkId: new(int64(s.VNI)), Description: ptr.NonZero(s.Description), Tags: resource.TagsOrEmpty(s.Tags),
+	}
+}
+
+func deleteMirrorSession(c *action.Call, in *gen.DeleteTrafficMirrorSessionRequest) (*gen.DeleteTrafficMirrorSessionResult, error) {
+	s, err := resource.MirrorSessions.Require(c, *in.TrafficMirrorSessionId)
+	if err != nil {
+		return nil, err
+	}
+	return &gen.DeleteTrafficMirrorSessionResult{TrafficMirrorSessionId: &s.ID}, store.MirrorSessions.Delete(c.Tx, s.ID)
+}

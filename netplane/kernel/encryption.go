@@ -1,0 +1,240 @@
+package kernel
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"os/exec"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vishvananda/netlink"
+	"golang.org/x/sys/unix"
+	"golang.zx2c4.com/wireguard/wgctrl"
+	"golang.zx2c4.com/wireguard/wgctrl/wgtypes"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// probeEvery is the keepalive interval that makes a device without traffic start its handshakes.
+const probeEvery = 5 * time.Second
+
+// ApplyEncryption makes the host's WireGuard devices and their routes match e. If a device cannot be made, the packets
+// that it should carry are refused, never sent in the clear.
+func (k *Kernel) ApplyEncryption(ctx context.Context, e plan.Encryption) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.steps = nil
+	have, err := k.wireGuardLinks()
+	if err != nil {
+		return err
+	}
+	var errs []error
+	for generation, link := range have { // first, because a new device may need its port
+		if !slices.Contains(e.Accept, generation) {
+			errs = append(errs, k.do("delete link "+link.Attrs().Name, func() error { return netlink.LinkDel(link) }))
+		}
+	}
+	var sender netlink.Link
+	for _, generation := range e.Generations() {
+		link, err := k.applyWireGuard(ctx, e, generation, have[generation])
+		if errs = append(errs, err); generation == e.Send {
+			sender = link
+		}
+	}
+	return errors.Join(append(errs, k.routeTunnels(e, sender))...)
+}
+
+// wireGuardLinks returns the host's devices by generation.
+func (k *Kernel) wireGuardLinks() (map[int64]netlink.Link, error) {
+	links, err := nlmsg.Retry(netlink.LinkList)
+	found := map[int64]netlink.Link{}
+	for _, l := range links {
+		digits, ours := strings.CutPrefix(l.Attrs().Name, plan.WireGuardPattern(k.cfg.Prefix))
+		if generation, err := strconv.ParseInt(digits, 10, 64); ours && err == nil {
+			found[generation] = l
+		}
+	}
+	return found, err
+}
+
+// applyWireGuard creates and configures the device of a generation. It returns nil if the device is not up.
+func (k *Kernel) applyWireGuard(ctx context.Context, e plan.Encryption, generation int64, link netlink.Link) (netlink.Link, error) {
+	name := plan.WireGuardName(k.cfg.Prefix, generation)
+	// The device takes whatever the underlay takes. WireGuard fragments what has then grown too large, so guests that
+	// still use the MTU of plain tunnels keep working.
+	mtu, err := UnderlayMTU(e.Underlay)
+	if err != nil {
+		return link, err
+	}
+	if link == nil {
+		if err := k.do("create link "+name, func() error { return k.createWireGuard(ctx, name) }); err != nil {
+			return nil, err
+		}
+		if link, err = netlink.LinkByName(name); err != nil {
+			return nil, err
+		}
+	}
+	if err = k.loosenReversePath(link); err == nil {
+		err = k.configureWireGuard(name, e, generation)
+	}
+	if err == nil {
+		err = k.applyLink(link, nil, mtu, "")
+	}
+	if errors.Is(err, unix.EADDRINUSE) {
+		err = fmt.Errorf("%w: another program uses UDP port %d; choose another --wireguard-port for this host", err, e.PortOf(generation))
+	}
+	if err != nil && link.Attrs().Flags&net.FlagUp == 0 {
+		return nil, err
+	}
+	return link, err
+}
+
+// loosenReversePath lets a device receive from addresses whose ordinary route leads through the underlay. Even the loose
+// check refuses those on a device without an address, so it gets one that the host never sends from.
+func (k *Kernel) loosenReversePath(link netlink.Link) error {
+	name := link.Attrs().Name
+	err := netlink.AddrAdd(link, &netlink.Addr{IPNet: ipnet(netip.MustParsePrefix("169.254.0.3/32")), Scope: unix.RT_SCOPE_HOST})
+	if err != nil && !errors.Is(err, unix.EEXIST) {
+		return fmt.Errorf("add an address to %s: %w", name, err)
+	}
+	return k.applySysctls([]plan.Sysctl{
+		{Path: "net/ipv4/conf/" + name + "/rp_filter", Value: "2"},
+		{Path: "net/ipv6/conf/" + name + "/disable_ipv6", Value: "1", Optional: true},
+	}, "")
+}
+
+// createWireGuard uses wireguard-go if the kernel lacks WireGuard and that program is installed.
+func (k *Kernel) createWireGuard(ctx context.Context, name string) error {
+	loadModule("wireguard")
+	err := netlink.LinkAdd(&netlink.Wireguard{LinkAttrs: netlink.LinkAttrs{Name: name, TxQLen: -1}})
+	if !errors.Is(err, unix.EOPNOTSUPP) {
+		return err
+	}
+	if _, err := exec.LookPath("wireguard-go"); err != nil {
+		return errors.New("the kernel has no WireGuard module; Debian's and Ubuntu's own kernels have it")
+	}
+	_, err = k.run(ctx, "", "wireguard-go", name)
+	return err
+}
+
+// configureWireGuard gives a device its key, port and peers. The private key exists nowhere else.
+func (k *Kernel) configureWireGuard(name string, e plan.Encryption, generation int64) error {
+	client, err := wgctrl.New()
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	device, err := client.Device(name)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", name, err)
+	}
+	change := wgtypes.Config{Peers: peerChanges(device.Peers, wantedPeers(e, generation))}
+	if device.PrivateKey == (wgtypes.Key{}) {
+		key, err := wgtypes.GeneratePrivateKey()
+		if err != nil {
+			return err
+		}
+		change.PrivateKey = &key
+	}
+	if port := e.PortOf(generation); device.ListenPort != port {
+		change.ListenPort = &port
+	}
+	if change.PrivateKey == nil && change.ListenPort == nil && len(change.Peers) == 0 {
+		return nil
+	}
+	return k.do("configure "+name, func() error { return client.ConfigureDevice(name, change) })
+}
+
+func wantedPeers(e plan.Encryption, generation int64) map[wgtypes.Key]wgtypes.PeerConfig {
+	var keepalive time.Duration
+	if generation == e.Probe {
+		keepalive = probeEvery
+	}
+	peers := map[wgtypes.Key]wgtypes.PeerConfig{}
+	for _, p := range e.Peers {
+		if key, err := wgtypes.ParseKey(p.Keys[generation].Public); err == nil { // else the host has no key yet
+			peers[key] = wgtypes.PeerConfig{
+				PublicKey: key, Endpoint: &net.UDPAddr{IP: p.Underlay.AsSlice(), Port: p.Keys[generation].Port},
+				ReplaceAllowedIPs: true, AllowedIPs: []net.IPNet{*ipnet(netip.PrefixFrom(p.Underlay, 32))}, PersistentKeepaliveInterval: &keepalive,
+			}
+		}
+	}
+	return peers
+}
+
+// peerChanges leaves unchanged peers alone, so that their sessions continue.
+func peerChanges(have []wgtypes.Peer, want map[wgtypes.Key]wgtypes.PeerConfig) (changes []wgtypes.PeerConfig) {
+	for _, p := range have {
+		w, wanted := want[p.PublicKey]
+		switch {
+		case !wanted:
+			changes = append(changes, wgtypes.PeerConfig{PublicKey: p.PublicKey, Remove: true})
+		case p.Endpoint.String() == w.Endpoint.String() && p.PersistentKeepaliveInterval == *w.PersistentKeepaliveInterval &&
+			len(p.AllowedIPs) == 1 && p.AllowedIPs[0].String() == w.AllowedIPs[0].String():
+			delete(want, p.PublicKey)
+		}
+	}
+	for _, w := range want {
+		changes = append(changes, w)
+	}
+	return changes
+}
+
+// EncryptionState is what the host's WireGuard devices report.
+type EncryptionState struct {
+	Keys      map[int64]plan.PeerKey // the host's own, by generation
+	Silent    []string               // IDs of the peers that have not completed a handshake with the probed generation
+	Userspace bool
+}
+
+// EncryptionState reads the devices of e. A device that is missing or has no key is left out.
+func (k *Kernel) EncryptionState(e plan.Encryption) (EncryptionState, error) {
+	state := EncryptionState{Keys: map[int64]plan.PeerKey{}}
+	client, err := wgctrl.New()
+	if err != nil {
+		return state, err
+	}
+	defer client.Close()
+	heard := map[string]bool{}
+	for _, generation := range e.Generations() {
+		device, err := client.Device(plan.WireGuardName(k.cfg.Prefix, generation))
+		if err != nil || device.PrivateKey == (wgtypes.Key{}) {
+			continue
+		}
+		state.Keys[generation] = plan.PeerKey{Public: device.PublicKey.String(), Port: cmp.Or(device.ListenPort, e.PortOf(generation))}
+		state.Userspace = state.Userspace || device.Type == wgtypes.Userspace
+		for _, p := range device.Peers {
+			heard[p.PublicKey.String()] = p.LastHandshakeTime.Unix() > 0
+		}
+	}
+	for _, p := range e.Peers {
+		if e.Probe != 0 && !heard[p.Keys[e.Probe].Public] {
+			state.Silent = append(state.Silent, p.ID)
+		}
+	}
+	return state, nil
+}
+
+// UnderlayMTU returns the MTU of the device that has the host's underlay address.
+func UnderlayMTU(underlay netip.Addr) (int, error) {
+	addresses, err := nlmsg.Retry(func() ([]netlink.Addr, error) { return netlink.AddrList(nil, netlink.FAMILY_V4) })
+	if err != nil {
+		return 0, err
+	}
+	i := slices.IndexFunc(addresses, func(a netlink.Addr) bool { return a.IP.Equal(underlay.AsSlice()) })
+	if i < 0 {
+		return 0, fmt.Errorf("no network interface has the underlay address %s", underlay)
+	}
+	link, err := netlink.LinkByIndex(addresses[i].LinkIndex)
+	if err != nil {
+		return 0, err
+	}
+	return link.Attrs().MTU, nil
+}

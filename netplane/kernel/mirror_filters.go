@@ -1,0 +1,109 @@
+package kernel
+
+import (
+	"encoding/binary"
+	"errors"
+	"unsafe"
+
+	"github.com/vishvananda/netlink"
+	"github.com/vishvananda/netlink/nl"
+	"golang.org/x/net/bpf"
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
+)
+
+// The priorities of a tap's filters. Sessions come first, in their order, because the redirect to a shaper ends the list.
+const (
+	firstMirrorPriority = 10
+	redirectPriority    = 100
+)
+
+// mirrorFilters lists the filters of a tap's sessions, in both directions.
+func mirrorFilters(tap netlink.Link) (found []netlink.Filter, err error) {
+	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
+		filters, err := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(tap, parent) })
+		if err != nil {
+			return nil, err
+		}
+		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "bpf" })...)
+	}
+	return found, nil
+}
+
+func (k *Kernel) removeMirrorFilters(tap netlink.Link, namespace string) error {
+	filters, err := mirrorFilters(tap)
+	for _, f := range filters {
+		attrs := *f.Attrs()
+		attrs.Handle = 0 // the whole priority
+		err = errors.Join(err, k.do("stop mirroring "+tap.Attrs().Name+in(namespace), func() error {
+			return netlink.FilterDel(&netlink.GenericFilter{FilterAttrs: attrs, FilterType: "bpf"})
+		}))
+	}
+	return err
+}
+
+// addMirrorFilter copies the frames that a program selects to a device. The library knows only eBPF programs.
+func addMirrorFilter(tap netlink.Link, parent uint32, session int, program []bpf.Instruction, to netlink.Link) error {
+	raw, err := bpf.Assemble(program)
+	if err != nil {
+		return err
+	}
+	ops, err := binary.Append(nil, binary.NativeEndian, raw)
+	if err != nil {
+		return err
+	}
+	if err := netlink.QdiscAdd(hook("clsact", tap.Attrs().Index)); err != nil && !errors.Is(err, unix.EEXIST) {
+		return err
+	}
+	options := nl.NewRtAttr(nl.TCA_OPTIONS, nil)
+	options.AddRtAttr(nl.TCA_BPF_OPS_LEN, nl.Uint16Attr(uint16(len(raw))))
+	options.AddRtAttr(nl.TCA_BPF_OPS, ops)
+	mirror := netlink.NewMirredAction(to.Attrs().Index)
+	mirror.MirredAction, mirror.Action = netlink.TCA_EGRESS_MIRROR, netlink.TC_ACT_UNSPEC // the original goes on to the next filter
+	if err := netlink.EncodeActions(options.AddRtAttr(nl.TCA_BPF_ACT, nil), []netlink.Action{mirror}); err != nil {
+		return err
+	}
+	req := nl.NewNetlinkRequest(unix.RTM_NEWTFILTER, unix.NLM_F_CREATE|unix.NLM_F_EXCL|unix.NLM_F_ACK)
+	req.AddData(&nl.TcMsg{
+		Ifindex: int32(tap.Attrs().Index), Parent: parent, Info: netlink.MakeHandle(uint16(firstMirrorPriority+session), nl.Swap16(unix.ETH_P_ALL)),
+	})
+	req.AddData(nl.NewRtAttr(nl.TCA_KIND, nl.ZeroTerminated("bpf")))
+	req.AddData(options)
+	_, err = req.Execute(unix.NETLINK_ROUTE, 0)
+	return err
+}
+
+// injectAt makes what arrives at a veth arrive at a tap instead, as if the guest had sent it.
+func injectAt(veth, tap netlink.Link) error {
+	index, redirect := veth.Attrs().Index, netlink.NewMirredAction(tap.Attrs().Index)
+	redirect.MirredAction = netlink.TCA_INGRESS_REDIR
+	return errors.Join(
+		netlink.QdiscAdd(hook("clsact", index)),
+		netlink.FilterAdd(&netlink.U32{
+			FilterAttrs: netlink.FilterAttrs{LinkIndex: index, Parent: netlink.HANDLE_MIN_INGRESS, Priority: 1, Protocol: unix.ETH_P_ALL},
+			Actions:     []netlink.Action{redirect},
+		}),
+		withoutIPv6Address(veth), netlink.LinkSetUp(veth))
+}
+
+// withoutOffloads makes the kernel finish checksums and cut large segments before a device encapsulates them. Otherwise
+// the tunnel between hosts would get a second level of offloading, which Linux does not support.
+func withoutOffloads(name string) error {
+	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
+	if err != nil {
+		return err
+	}
+	defer unix.Close(fd)
+	value := struct{ command, enabled uint32 }{command: unix.ETHTOOL_STXCSUM}
+	request := struct {
+		name [unix.IFNAMSIZ]byte
+		data unsafe.Pointer
+		_    [16]byte
+	}{data: unsafe.Pointer(&value)}
+	copy(request.name[:], name)
+	if _, _, errno := unix.Syscall(unix.SYS_IOCTL, uintptr(fd), unix.SIOCETHTOOL, uintptr(unsafe.Pointer(&request))); errno != 0 {
+		return errno
+	}
+	return nil
+}

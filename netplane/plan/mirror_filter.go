@@ -1,0 +1,165 @@
+package plan
+
+import (
+	"encoding/binary"
+	"net/netip"
+	"slices"
+
+	"golang.org/x/net/bpf"
+)
+
+// Offsets in an Ethernet frame.
+const (
+	atType                      = 12
+	atIP                        = 14
+	atTOS4, atFragment4         = atIP + 1, atIP + 6
+	atProtocol4, atProtocol6    = atIP + 9, atIP + 6
+	atSource4, atDestination4   = atIP + 12, atIP + 16
+	atSource6, atDestination6   = atIP + 8, atIP + 24
+	atPorts6                    = atIP + 40
+	typeIPv4, typeIPv6          = 0x0800, 0x86dd
+	fragmentOffset              = 0x1fff
+	sourcePort, destinationPort = 0, 2 // in the header of TCP or UDP
+)
+
+// The results of a filter.
+const skipPacket, selectPacket = 0, 0xffffffff
+
+// A check loads a value from the frame and compares it. A clause is a list of checks that must all pass.
+type check struct {
+	load []bpf.Instruction
+	cond bpf.JumpTest
+	val  uint32
+}
+
+// Filter returns the classic BPF program that selects the frames which the session of this index copies. egress is the
+// direction from the guest. A frame that an earlier session accepts is not selected.
+func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
+	for _, clause := range neverMirrored(egress) {
+		program = append(program, when(clause, bpf.RetConstant{Val: skipPacket})...)
+	}
+	for i, c := range m.Copies[:index+1] {
+		accept := bpf.RetConstant{Val: skipPacket}
+		if i == index {
+			accept.Val = selectPacket
+		}
+		program = append(program, m.session(c, egress, accept)...)
+	}
+	return append(program, bpf.RetConstant{Val: skipPacket})
+}
+
+// session ends with accept if the session accepts the frame, and else goes on after its last instruction.
+func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code []bpf.Instruction) {
+	var rejections []int
+	reject := func(clause []check) {
+		code = append(code, when(clause, bpf.Jump{})...)
+		rejections = append(rejections, len(code)-1)
+	}
+	for _, resolver := range []netip.Addr{m.Resolver, DNSAddress, netip.MustParseAddr("fd00:ec2::253")} {
+		if !c.DNS && resolver.IsValid() {
+			reject(addressIn(netip.PrefixFrom(resolver, resolver.BitLen()), egress))
+		}
+	}
+	for _, r := range c.Rules {
+		switch {
+		case r.Egress != egress:
+		case r.Accept:
+			code = append(code, when(r.clause(), accept)...)
+		default:
+			reject(r.clause())
+		}
+	}
+	for _, at := range rejections {
+		code[at] = bpf.Jump{Skip: uint32(len(code) - at - 1)}
+	}
+	return code
+}
+
+// neverMirrored describes metadata, time, DHCP, neighbour discovery and mirrored packets. ARP matches no rule.
+func neverMirrored(egress bool) (clauses [][]check) {
+	for _, p := range []string{"169.254.169.254/32", "169.254.169.123/32", "fd00:ec2::254/128", "fd00:ec2::123/128"} {
+		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), egress))
+	}
+	for _, p := range []string{"fe80::/10", "ff02::/16"} {
+		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), true), addressIn(netip.MustParsePrefix(p), false))
+	}
+	udp := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP)}
+	mirrored := []check{udp[0], udp[1], masked(atTOS4, 1, 0xfc, MirrorTOS)}
+	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
+	laterFragment.cond = bpf.JumpNotEqual
+	icmpType := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6, Size: 1}}
+	dhcp := &[2]uint16{67, 68}
+	const solicitation, advertisement = 135, 136
+	return append(clauses,
+		slices.Concat(udp, portsIn(false, sourcePort, dhcp), portsIn(false, destinationPort, dhcp)),
+		slices.Concat(mirrored, portsIn(false, destinationPort, &[2]uint16{MirrorPort, MirrorPort})),
+		append(mirrored, laterFragment),
+		[]check{
+			equal(atType, 2, typeIPv6), equal(atProtocol6, 1, ProtocolICMPv6),
+			{icmpType, bpf.JumpGreaterOrEqual, solicitation}, {icmpType, bpf.JumpLessOrEqual, advertisement},
+		})
+}
+
+func (r MirrorRule) clause() []check {
+	is6 := r.Source.Addr().Is6()
+	clause := append(addressIn(r.Source, false), addressIn(r.Destination, true)...)
+	if r.Protocol != 0 && is6 {
+		clause = append(clause, equal(atProtocol6, 1, uint32(r.Protocol)))
+	} else if r.Protocol != 0 {
+		clause = append(clause, equal(atProtocol4, 1, uint32(r.Protocol)))
+	}
+	return slices.Concat(clause, portsIn(is6, sourcePort, r.SourcePorts), portsIn(is6, destinationPort, r.DestinationPorts))
+}
+
+// addressIn checks the destination or the source. The guest's peer is the destination of its egress traffic.
+func addressIn(p netip.Prefix, destination bool) []check {
+	kind, at := uint32(typeIPv4), [2]uint32{atSource4, atDestination4}
+	if p.Addr().Is6() {
+		kind, at = typeIPv6, [2]uint32{atSource6, atDestination6}
+	}
+	clause, offset, address := []check{equal(atType, 2, kind)}, at[0], p.Masked().Addr().AsSlice()
+	if destination {
+		offset = at[1]
+	}
+	for word := 0; word*32 < p.Bits(); word++ {
+		mask := ^uint32(0) << max(0, (word+1)*32-p.Bits())
+		clause = append(clause, masked(offset+uint32(4*word), 4, mask, binary.BigEndian.Uint32(address[4*word:])))
+	}
+	return clause
+}
+
+// portsIn checks a port. A fragment after the first has no ports, and does not pass.
+func portsIn(is6 bool, port uint32, within *[2]uint16) (clause []check) {
+	if within == nil {
+		return nil
+	}
+	load := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6 + port, Size: 2}}
+	if !is6 {
+		clause = []check{masked(atFragment4, 2, fragmentOffset, 0)}
+		load = []bpf.Instruction{bpf.LoadMemShift{Off: atIP}, bpf.LoadIndirect{Off: atIP + port, Size: 2}}
+	}
+	return append(clause, check{load, bpf.JumpGreaterOrEqual, uint32(within[0])}, check{nil, bpf.JumpLessOrEqual, uint32(within[1])})
+}
+
+func equal(offset uint32, size int, value uint32) check {
+	return check{[]bpf.Instruction{bpf.LoadAbsolute{Off: offset, Size: size}}, bpf.JumpEqual, value}
+}
+
+func masked(offset uint32, size int, mask, value uint32) check {
+	c := equal(offset, size, value)
+	c.load = append(c.load, bpf.ALUOpConstant{Op: bpf.ALUOpAnd, Val: mask})
+	return c
+}
+
+// when compiles a clause. If all checks pass, then is executed; otherwise the program goes on after it.
+func when(clause []check, then bpf.Instruction) (code []bpf.Instruction) {
+	left := 1
+	for _, c := range clause {
+		left += len(c.load) + 1
+	}
+	for _, c := range clause {
+		left -= len(c.load) + 1
+		code = append(append(code, c.load...), bpf.JumpIf{Cond: c.cond, Val: c.val, SkipFalse: uint8(left)})
+	}
+	return append(code, then)
+}
