@@ -41,7 +41,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 		if err != nil {
 			continue
 		}
-		g := guest6{boot: b, mac: mac, subnet: seg.CIDR, primary: n.GetDeviceIndex() == 0, mtu: s.cfg.MTU}
+		g := guest6{boot: b, mac: mac, subnet: seg.CIDR, primary: n.GetDeviceIndex() == 0, mtu: s.mtu()}
 		for _, text := range n.GetIpv6Addresses() {
 			if a, err := netip.ParseAddr(text); err == nil && seg.CIDR.Contains(a) {
 				g.addresses = append(g.addresses, a)

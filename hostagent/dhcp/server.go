@@ -70,8 +70,10 @@ type Config struct {
 	// Answered is called with the type of each answer sent (OFFER, ACK and NAK; ADVERTISE, REPLY and
 	// ROUTER-ADVERTISEMENT for IPv6), for metrics. May be nil.
 	Answered func(kind string)
-	MTU      int          // of the guests' interfaces; 0 is 1500
-	Log      *slog.Logger // nil is slog.Default()
+	MTU      int // of the guests' interfaces; 0 is 1500
+	// MaxMTU returns a limit for MTU that changes while the agent runs, or 0 for none. May be nil.
+	MaxMTU func() int
+	Log    *slog.Logger // nil is slog.Default()
 }
 
 // Server answers on any number of bridges.
@@ -97,6 +99,16 @@ func New(cfg Config) *Server {
 		cfg.Answered = func(string) {}
 	}
 	return &Server{cfg: cfg, buckets: map[string]*rate.Limiter{}}
+}
+
+// mtu returns the MTU that guests are told to use.
+func (s *Server) mtu() int {
+	if s.cfg.MaxMTU != nil {
+		if limit := s.cfg.MaxMTU(); limit > 0 {
+			return min(limit, s.cfg.MTU)
+		}
+	}
+	return s.cfg.MTU
 }
 
 // Segment is one subnet's bridge.
@@ -223,7 +235,7 @@ func (s *Server) lookup(seg Segment, mac net.HardwareAddr) (guest, bool) {
 	if boot == nil || vpc == nil {
 		return guest{}, false
 	}
-	g := guest{boot: boot, mtu: s.cfg.MTU, mac: mac}
+	g := guest{boot: boot, mtu: s.mtu(), mac: mac}
 	return g, g.fill(vpc, seg.SubnetID)
 }
 

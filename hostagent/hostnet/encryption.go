@@ -89,14 +89,11 @@ func (n *Network) confirmEncryption() {
 	}
 }
 
-// guestMTU is the MTU that guests are told to use.
-func (n *Network) guestMTU() int {
+// encryptedMTU is the largest guest MTU that crosses an encrypted tunnel in one piece, or 0 without encryption.
+func (n *Network) encryptedMTU() int {
 	n.encryption.mu.Lock()
 	defer n.encryption.mu.Unlock()
-	if mtu := n.encryption.mtu; mtu > 0 && (n.cfg.MTU == 0 || mtu < n.cfg.MTU) {
-		return mtu
-	}
-	return n.cfg.MTU
+	return n.encryption.mtu
 }
 
 // Encryption reports the state of the host's encrypted tunnels, or nil if it was never asked to encrypt.

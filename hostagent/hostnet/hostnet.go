@@ -88,7 +88,7 @@ func New(cfg Config) (*Network, error) {
 	}
 	n.dhcp = dhcp.New(dhcp.Config{
 		Guests: guests{cfg.Set}, Boots: guests{cfg.Set}.Boots, InNamespace: n.kernel.InNamespace,
-		Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, Log: cfg.Log,
+		Step: cfg.Step, Answered: counted.DHCP, MTU: cfg.MTU, MaxMTU: n.encryptedMTU, Log: cfg.Log,
 	})
 	n.ntp = ntp.New(ntp.Config{InNamespace: n.kernel.InNamespace, Answered: counted.NTP, Log: cfg.Log})
 	n.api = api.New(api.Config{Boot: n.holders.Boot, InNamespace: n.kernel.InNamespace, Visit: cfg.Servers.Visit, Log: cfg.Log})

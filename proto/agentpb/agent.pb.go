@@ -12944,7 +12944,6 @@ type Encryption_Peer struct {
 	Underlay      string                 `protobuf:"bytes,2,opt,name=underlay,proto3" json:"underlay,omitempty"`
 	TunnelPort    int32                  `protobuf:"varint,3,opt,name=tunnel_port,json=tunnelPort,proto3" json:"tunnel_port,omitempty"`
 	Keys          []*TunnelKey           `protobuf:"bytes,4,rep,name=keys,proto3" json:"keys,omitempty"`
-	Optional      bool                   `protobuf:"varint,5,opt,name=optional,proto3" json:"optional,omitempty"` // nobody waits for a handshake with it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13005,13 +13004,6 @@ func (x *Encryption_Peer) GetKeys() []*TunnelKey {
 		return x.Keys
 	}
 	return nil
-}
-
-func (x *Encryption_Peer) GetOptional() bool {
-	if x != nil {
-		return x.Optional
-	}
-	return false
 }
 
 type HostLoad_Sample struct {
@@ -14288,21 +14280,20 @@ const file_agent_proto_rawDesc = "" +
 	"\x11destination_ports\x18\a \x01(\v2\x1b.mica.agent.v1.Mirror.PortsR\x10destinationPorts\x1a+\n" +
 	"\x05Ports\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x05R\x04from\x12\x0e\n" +
-	"\x02to\x18\x02 \x01(\x05R\x02to\"\xc1\x02\n" +
+	"\x02to\x18\x02 \x01(\x05R\x02to\"\xa5\x02\n" +
 	"\n" +
 	"Encryption\x12\x12\n" +
 	"\x04step\x18\x01 \x01(\x03R\x04step\x12\x12\n" +
 	"\x04send\x18\x02 \x01(\x03R\x04send\x12\x16\n" +
 	"\x06accept\x18\x03 \x03(\x03R\x06accept\x12\x14\n" +
 	"\x05probe\x18\x04 \x01(\x03R\x05probe\x124\n" +
-	"\x05peers\x18\x05 \x03(\v2\x1e.mica.agent.v1.Encryption.PeerR\x05peers\x1a\xa6\x01\n" +
+	"\x05peers\x18\x05 \x03(\v2\x1e.mica.agent.v1.Encryption.PeerR\x05peers\x1a\x8a\x01\n" +
 	"\x04Peer\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x1a\n" +
 	"\bunderlay\x18\x02 \x01(\tR\bunderlay\x12\x1f\n" +
 	"\vtunnel_port\x18\x03 \x01(\x05R\n" +
 	"tunnelPort\x12,\n" +
-	"\x04keys\x18\x04 \x03(\v2\x18.mica.agent.v1.TunnelKeyR\x04keys\x12\x1a\n" +
-	"\boptional\x18\x05 \x01(\bR\boptional\"^\n" +
+	"\x04keys\x18\x04 \x03(\v2\x18.mica.agent.v1.TunnelKeyR\x04keys\"^\n" +
 	"\tTunnelKey\x12\x1e\n" +
 	"\n" +
 	"generation\x18\x01 \x01(\x03R\n" +
