@@ -1,1 +1,0 @@
-import{T as t,V as n}from"/console/part-FFN34R6J.js";function i(e){return/^(healthy|active|available|InService|Successful)$/.test(e)?"running":/^(unhealthy|failed|Failed)$/.test(e)?"failed":/^(unused|closed|cancelled|Cancelled|Standby)$/.test(e)?"stopped":"pending"}var a=({is:e})=>t(n,{is:i(e),children:e});export{a};
