@@ -2,12 +2,16 @@ package dns
 
 import (
 	"net/netip"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
+	"unsafe"
 
 	"github.com/miekg/dns"
+	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -54,4 +58,39 @@ func TestIPv6Names(t *testing.T) {
 	h.zones.now.tell(v.Names[1], -1)
 	check(client, "i-6"+zone, dns.TypeAAAA, "NXDOMAIN")
 	check(client, reverse("2001:db8::6"), dns.TypePTR, "NXDOMAIN")
+}
+
+// withoutIPv6 runs fn in an empty network namespace, on a thread whose IPv6 sockets fail as they do with ipv6.disable=1.
+func withoutIPv6(_ string, fn func() error) error {
+	const callNumber, firstArgument = 0, 16 // offsets in struct seccomp_data
+	filter := []unix.SockFilter{
+		{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: callNumber},
+		{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: unix.SYS_SOCKET, Jf: 3},
+		{Code: unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, K: firstArgument},
+		{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: unix.AF_INET6, Jf: 1},
+		{Code: unix.BPF_RET | unix.BPF_K, K: unix.SECCOMP_RET_ERRNO | uint32(unix.EAFNOSUPPORT)},
+		{Code: unix.BPF_RET | unix.BPF_K, K: unix.SECCOMP_RET_ALLOW},
+	}
+	done := make(chan error)
+	go func() {
+		runtime.LockOSThread() // the thread ends with the goroutine
+		program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
+		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
+			done <- err
+		} else if _, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, 0, uintptr(unsafe.Pointer(&program))); errno != 0 {
+			done <- errno
+		} else {
+			done <- fn()
+		}
+	}()
+	return <-done
+}
+
+func TestKernelWithoutIPv6(t *testing.T) {
+	testkit.NeedRoot(t)
+	servers, err := New(Config{InNamespace: withoutIPv6}).listen(testVPC, []netip.Addr{LinkLocal, Address6}, nil)
+	defer closeAll(servers)
+	if err != nil || len(servers) != 2 {
+		t.Errorf("got %d sockets and %v, want the two for IPv4", len(servers), err)
+	}
 }

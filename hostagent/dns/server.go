@@ -2,6 +2,7 @@ package dns
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"net"
@@ -181,7 +182,9 @@ func (s *Server) listen(vpcID string, addrs []netip.Addr, h dns.Handler) (server
 		for _, a := range addrs {
 			at := netip.AddrPortFrom(a, port).String()
 			pc, err := lc.ListenPacket(context.Background(), "udp", at)
-			if err != nil {
+			if a.Is6() && errors.Is(err, unix.EAFNOSUPPORT) {
+				continue // a kernel without IPv6 still serves the IPv4 guests of a dual-stack VPC
+			} else if err != nil {
 				return err
 			}
 			servers = append(servers, &dns.Server{PacketConn: pc, Handler: h, UDPSize: dns.MinMsgSize})

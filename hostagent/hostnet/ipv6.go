@@ -1,8 +1,11 @@
 package hostnet
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"net/netip"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/netplane/kernel"
@@ -16,6 +19,16 @@ func (s Settings) CheckIPv6() error {
 		return fmt.Errorf("the guests' MTU is %d, and IPv6 needs at least %d", s.MTU, plan.MinMTU6)
 	}
 	return kernel.SupportsIPv6()
+}
+
+// lacksIPv6 reports whether a VPC has an IPv6 block that this host cannot serve. Such a host still runs the VPC's IPv4.
+// A check that timed out proves nothing, and must not take IPv6 away from running guests.
+func (p *planner) lacksIPv6(vpcs []plan.VPC) bool {
+	if p.checkIPv6 == nil || !slices.ContainsFunc(vpcs, func(v plan.VPC) bool { return len(v.CIDRs6) > 0 }) {
+		return false
+	}
+	err := p.checkIPv6()
+	return err != nil && !errors.Is(err, context.DeadlineExceeded)
 }
 
 // prefixesOf returns the IPv6 prefixes that are delegated to a boot's interfaces in a VPC.

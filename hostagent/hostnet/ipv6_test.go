@@ -1,6 +1,8 @@
 package hostnet
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"net/netip"
 	"strings"
@@ -74,6 +76,26 @@ func TestDualStackMemberIsPlannedAlone(t *testing.T) {
 	for _, want := range []string{"2001:db8::504", "2001:db8:0:0:504::/80"} {
 		if strings.Contains(s.was.desired.String(), want) || !strings.Contains(s.is.desired.String(), want) {
 			t.Errorf("the change does not add %s:\n%s", want, s.is.desired)
+		}
+	}
+}
+
+// TestHostWithoutIPv6 checks that a host whose kernel cannot filter IPv6 plans only the IPv4 of a dual-stack VPC.
+func TestHostWithoutIPv6(t *testing.T) {
+	for _, c := range []struct {
+		check error
+		want  bool
+	}{{nil, true}, {errors.New("the kernel has no IPv6"), false}, {context.DeadlineExceeded, true}} {
+		a, p := sharePlanner(t)
+		p.checkIPv6 = func() error { return c.check }
+		update(t, a, &agentpb.Update{Complete: true, Put: withIPv6(append(fabric(), member(0, 1, 0)), func() int { return 0 })})
+		s, err := p.next(a.Look(true), surroundings{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := s.all.desired.String()
+		if got := strings.Contains(text, plan.DNSAddress6.String()); got != c.want || !strings.Contains(text, plan.DNSAddress.String()) {
+			t.Errorf("after the check said %v, IPv6 is planned: %v\n%s", c.check, got, text)
 		}
 	}
 }

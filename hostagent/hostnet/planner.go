@@ -13,6 +13,8 @@ import (
 type planner struct {
 	cfg  *Config
 	last situation
+	// checkIPv6 is Settings.CheckIPv6 on a real host, and otherwise nil.
+	checkIPv6 func() error
 }
 
 // situation is what a plan is made of besides the set.
@@ -69,6 +71,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 	for i := range out.input.VPCs {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
 	}
+	out.input.NoIPv6 = p.lacksIPv6(out.input.VPCs)
 	if p.cfg.NetworkRates {
 		bound(&out.input, set)
 	}

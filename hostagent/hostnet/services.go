@@ -21,7 +21,7 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 		out["imds/"+v.ID] = func(ctx context.Context) error { return n.imds.Serve(ctx, v.ID) }
 		out["ntp/"+v.ID] = func(ctx context.Context) error { return n.ntp.Serve(ctx, v.ID) }
 		out["api/"+v.ID] = func(ctx context.Context) error { return n.api.Serve(ctx, v.ID) }
-		if len(v.CIDRs6) > 0 {
+		if len(v.CIDRs6) > 0 && !input.NoIPv6 {
 			out["imds6/"+v.ID] = func(ctx context.Context) error { return n.imds.Serve6(ctx, v.ID) }
 			out["ntp6/"+v.ID] = func(ctx context.Context) error { return n.ntp.Serve6(ctx, v.ID) }
 		}
@@ -34,7 +34,7 @@ func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error
 		for _, s := range v.Subnets {
 			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
 			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
-			if s.CIDR6.IsValid() { // another block is another service
+			if s.CIDR6.IsValid() && !input.NoIPv6 { // another block is another service
 				seg6 := dhcp.Segment6{Segment: seg, CIDR: s.CIDR6, Router: plan.RouterLinkLocal}
 				out["dhcp6/"+s.ID+"/"+s.CIDR6.String()] = func(ctx context.Context) error { return n.dhcp.Serve6(ctx, seg6) }
 			}
