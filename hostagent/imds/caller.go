@@ -47,6 +47,7 @@ type caller struct {
 // caller returns who holds the address and what it may read, or nil.
 func (v *vpc) caller(ip netip.Addr) (*caller, *tree) {
 	boot := v.cfg.Guests.Boot(v.id, ip)
+	ip = countedAs(boot, v.id, ip)
 	v.mu.Lock()
 	c := v.callers[ip]
 	if boot == nil {

@@ -28,6 +28,20 @@ func admits(b *agentpb.Boot, from netip.Addr) bool {
 	return !from.Is6() || b.GetMetadata().GetHttpProtocolIpv6() == "enabled"
 }
 
+// countedAs returns the address whose limits a caller shares. For an IPv6 address, that is its interface's primary IPv4
+// address. Otherwise each of an interface's many addresses could hold maxConns descriptors.
+func countedAs(b *agentpb.Boot, vpcID string, from netip.Addr) netip.Addr {
+	if !from.Is6() {
+		return from
+	}
+	for _, n := range b.GetInterfaces() {
+		if primary, err := netip.ParseAddr(n.GetPrivateIp()); err == nil && n.GetVpcId() == vpcID && slices.Contains(n.GetIpv6Addresses(), from.String()) {
+			return primary
+		}
+	}
+	return from
+}
+
 // hopOption returns the level and the name of the socket option that limits the hops of packets to an address.
 func hopOption(a netip.Addr) (level, name int) {
 	if a.Is6() {

@@ -47,6 +47,25 @@ func TestIPv6Entries(t *testing.T) {
 	}
 }
 
+func TestIPv6AddressesShareTheLimitOfTheirInterface(t *testing.T) {
+	s, g := newServer(t)
+	b := dualStackA("enabled", "optional", 1)
+	addresses := append([]string{b.Interfaces[0].PrivateIp}, b.Interfaces[0].Ipv6Addresses...)
+	open := 0
+	for _, text := range addresses {
+		a := netip.MustParseAddr(text)
+		g.boots[testVPC][a] = b
+		for range maxConns / 2 {
+			if _, ok := s.vpc(testVPC).enter(a); ok {
+				open++
+			}
+		}
+	}
+	if open != maxConns {
+		t.Errorf("%d connections were accepted from %v, want %d", open, addresses, maxConns)
+	}
+}
+
 // talk6 returns the status of a request over IPv6, or how far it came.
 func talk6(ns *nstest.NS, request string) string {
 	ctx, cancel := context.WithTimeout(context.Background(), 700*time.Millisecond)
