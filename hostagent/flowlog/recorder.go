@@ -13,14 +13,12 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
+	"github.com/micacloud/mica/netplane/plan"
 )
 
 // maxRecords bounds the records of one interface and interval. What is more is left out,
 // and the interval has a SKIPDATA line: a guest that scans the net costs no more memory.
 const maxRecords = 10000
-
-// delegatedBits is the length of an interface's IPv6 prefixes.
-const delegatedBits = 80
 
 // Log is one flow log.
 type Log struct {
@@ -163,7 +161,7 @@ func (r *Recorder) add(k key, c conntrack.Count, flags uint8, now time.Time) {
 		}
 		owners := r.byAddr[end]
 		if owners == nil && end.Is6() {
-			owners = r.byPrefix[netip.PrefixFrom(end, delegatedBits).Masked()]
+			owners = r.byPrefix[netip.PrefixFrom(end, plan.DelegatedBits).Masked()]
 		}
 		for _, a := range owners {
 			if l := &r.logs[a.log]; l.Traffic == "ALL" || l.Traffic == k.Action {

@@ -4,11 +4,9 @@ import (
 	"net/netip"
 
 	"github.com/micacloud/mica/hostagent/assigned"
+	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
-
-// delegatedBits is the length of every IPv6 prefix that is delegated to an interface.
-const delegatedBits = 80
 
 // guests answers the services' questions from the assignments.
 type guests struct{ set *assigned.Set }
@@ -35,7 +33,7 @@ func (g guests) InterfaceAt(vpcID string, a netip.Addr) string {
 	if id := interfaces[vpcID+"/"+a.String()]; id != "" || !a.Is6() {
 		return id
 	}
-	return interfaces[vpcID+"/"+netip.PrefixFrom(a, delegatedBits).Masked().String()]
+	return interfaces[vpcID+"/"+netip.PrefixFrom(a, plan.DelegatedBits).Masked().String()]
 }
 
 // names answers the resolver's.

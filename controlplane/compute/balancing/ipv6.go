@@ -1,7 +1,6 @@
 package balancing
 
 import (
-	"encoding/binary"
 	"net/netip"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -15,13 +14,8 @@ func OutsideIPv6(r store.Reader, b *model.LoadBalancer, n *model.NATGateway) net
 	if eni == nil || len(eni.IPv6) == 0 || h == nil {
 		return netip.Addr{}
 	}
-	switch edge := h.Edge.IPv6; {
-	case b.Internal || edge.Mode == model.IPv6OutsideRouted:
+	if b.Internal {
 		return eni.IPv6[0].IP
-	case edge.Mode == model.IPv6OutsideLAN && edge.LANPrefix.IsValid():
-		a := edge.LANPrefix.Addr().As16()
-		binary.BigEndian.PutUint64(a[8:], eni.IPv6[0].LANID())
-		return netip.AddrFrom16(a)
 	}
-	return netip.Addr{}
+	return h.Edge.IPv6.Outside(eni.IPv6[0])
 }
