@@ -28,7 +28,7 @@ type guest6 struct {
 
 // state differs whenever the guest should hear from its router at once.
 func (g guest6) state() string {
-	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed)
+	return fmt.Sprint(g.boot.GetEpoch(), g.boot.GetFrom() != nil, g.addresses, g.routed, g.mtu)
 }
 
 // guestsOf returns the interfaces of a boot that are on a segment.

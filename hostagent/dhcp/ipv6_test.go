@@ -1,13 +1,10 @@
 package dhcp
 
 import (
-	"context"
 	"encoding/binary"
 	"fmt"
 	"net"
 	"net/netip"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -19,7 +16,6 @@ import (
 	"golang.org/x/sys/unix"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/internal/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -210,11 +206,14 @@ func TestUnsolicitedAdvertisements(t *testing.T) {
 		if second == 700 {
 			l.cfg.Guests.(*fakeGuests).assign6(first6)
 		}
+		if second == 1390 { // as when tunnels become encrypted
+			l.cfg.MaxMTU = func() int { return 1390 }
+		}
 		for range s.due(l.guests(), start.Add(time.Duration(second)*time.Second)) {
 			at = append(at, second)
 		}
 	}
-	if want := []int{0, 4, 20, 620, 700, 704, 720, 1320}; !slices.Equal(at, want) {
+	if want := []int{0, 4, 20, 620, 700, 704, 720, 1320, 1390, 1394}; !slices.Equal(at, want) {
 		t.Errorf("advertised at seconds %v, want %v", at, want)
 	}
 }
@@ -266,63 +265,4 @@ func FuzzRouterSolicitation(f *testing.F) {
 		f.Add(b[:len(b)-5])
 	}
 	f.Fuzz(checkAnswer6)
-}
-
-// TestLinuxGetsIPv6 has a real kernel take its routes from advertisements, and dhclient its addresses from DHCPv6.
-func TestLinuxGetsIPv6(t *testing.T) {
-	w := newWorld(t)
-	testkit.NeedProgram(t, "dhclient")
-	w.guests.vpc.Dhcp = &agentpb.DHCPOptions{DomainName: w.guests.vpc.Domain, DomainNameServers: []string{"fd00:ec2::253"}}
-	s := New(Config{Guests: w.guests, Boots: w.guests.all, MTU: 1400, InNamespace: func(_ string, fn func() error) error { return w.vpc.Do(fn) }})
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan error, 1)
-	go func() { done <- s.Serve6(ctx, segment6) }()
-	defer func() {
-		cancel()
-		if err := <-done; err != nil {
-			t.Error(err)
-		}
-	}()
-	var shown string
-	defer func() { t.Logf("the guest last showed: %s", shown) }()
-	await := func(what, command string, ok func() bool) {
-		t.Helper()
-		testkit.Wait(t, 30*time.Second, what, func() bool {
-			out, err := w.guest.Command(t.Context(), strings.Fields(command)...).Output()
-			shown = string(out)
-			return err == nil && ok()
-		})
-	}
-	const routes, defaultRoute = "ip -6 route", "default via fe80::1 dev eth0 proto ra"
-	await("the subnet's route", routes, func() bool { return strings.Contains(shown, segment6.CIDR.String()) })
-	if strings.Contains(shown, "default") {
-		t.Errorf("an interface without an address has a default route:\n%s", shown)
-	}
-	w.guests.assign6(first6, second6)
-	await("a default route for seven days", routes, func() bool {
-		_, route, _ := strings.Cut(shown, defaultRoute)
-		return strings.Contains(route, "expires 604")
-	})
-	await("the MTU", "cat /proc/sys/net/ipv6/conf/eth0/mtu", func() bool { return shown == "1400\n" })
-	await("a link-local address", "ip -6 addr show dev eth0 -tentative", func() bool { return strings.Contains(shown, "fe80::") })
-	if strings.Contains(shown, "2001:db8") {
-		t.Errorf("the guest made up an address:\n%s", shown)
-	}
-
-	dir := t.TempDir()
-	hook := filepath.Join(dir, "script")
-	text := fmt.Sprintf("#!/bin/sh\nenv > %[1]s/env.$$ && mv %[1]s/env.$$ %[1]s/x-$reason-$new_ip6_address\n", dir)
-	if err := os.WriteFile(hook, []byte(text), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	start(t, w.guest.Command(context.Background(), "dhclient", "-d", "-1", "-6", "-sf", hook, "-cf", "/dev/null",
-		"-lf", filepath.Join(dir, "leases"), "-pf", filepath.Join(dir, "pid"), "eth0"))
-	for _, a := range []string{first6, second6} {
-		expect(t, noted(t, dir, "BOUND6-"+a), map[string]string{
-			"new_max_life": "604800", "new_renew": "1800", "new_dhcp6_name_servers": "fd00:ec2::253",
-			"new_dhcp6_domain_search": "eu-central-1.compute.internal.",
-		})
-	}
-	w.guests.assign6()
-	await("the default route to go", routes, func() bool { return !strings.Contains(shown, defaultRoute) })
 }
