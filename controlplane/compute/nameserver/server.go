@@ -5,11 +5,11 @@ import (
 	"errors"
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/miekg/dns"
-	"golang.org/x/net/netutil"
 	"golang.org/x/time/rate"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -20,11 +20,9 @@ import (
 const (
 	// udpSize is the largest answer over UDP. It passes any path without fragments.
 	udpSize = 1232
-	// maxTCP bounds the open TCP connections.
-	maxTCP = 1024
-	// largeAnswers is how many UDP answers above 512 bytes a network gets each second. Further ones are truncated, so a real
-	// client repeats its question over TCP, and a forged source address attracts little traffic.
-	largeAnswers = 50
+	// A network gets largeAnswers UDP answers of more than smallSize bytes each second. Further ones are truncated, so a real
+	// client repeats its question over TCP, and a forged source address attracts no more bytes than were sent.
+	largeAnswers, smallSize = 50, 256
 	// maxCached bounds the cached nodes, and the networks whose large answers are counted.
 	maxCached = 1 << 16
 )
@@ -75,9 +73,10 @@ func (s *Server) Serve(ctx context.Context, udp net.PacketConn, tcp net.Listener
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var running sync.WaitGroup
+	bounded := &boundedListener{Listener: tcp, each: map[netip.Prefix]int{}}
 	for _, server := range []*dns.Server{
 		{PacketConn: udp, Handler: s, UDPSize: udpSize},
-		{Listener: netutil.LimitListener(tcp, maxTCP), Handler: s, IdleTimeout: func() time.Duration { return 2 * time.Second }},
+		{Listener: bounded, Handler: s, ReadTimeout: tcpTimeout, IdleTimeout: func() time.Duration { return tcpTimeout }},
 	} {
 		running.Go(func() { cancel(server.ActivateAndServe()) })
 	}
@@ -96,8 +95,12 @@ func (s *Server) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	m, size := s.Answer(r), dns.MaxMsgSize
 	if client, ok := w.RemoteAddr().(*net.UDPAddr); ok {
 		size = dns.MinMsgSize
-		if opt := r.IsEdns0(); opt != nil && m.Len() > size && s.allowLarge(client.AddrPort().Addr().Unmap()) {
+		if opt := r.IsEdns0(); opt != nil {
 			size = min(max(int(opt.UDPSize()), size), udpSize)
+		}
+		if n := m.Len(); n > size || n > smallSize && !s.allowLarge(client.AddrPort().Addr()) {
+			m.Truncated, m.Answer, m.Ns = true, nil, nil // clients ignore the records of a truncated answer (RFC 2181)
+			m.Extra = slices.DeleteFunc(m.Extra, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeOPT })
 		}
 	}
 	m.Truncate(size)
@@ -119,9 +122,7 @@ func (s *Server) Answer(r *dns.Msg) *dns.Msg {
 	case r.Question[0].Qclass != dns.ClassINET, r.Question[0].Qtype == dns.TypeAXFR, r.Question[0].Qtype == dns.TypeIXFR:
 		m.Rcode = dns.RcodeRefused
 	default:
-		q, v := r.Question[0], s.DB.Stale()
-		unknown := zone.Follow(q, m, func(name string) (zone.Result, bool) { return s.lookup(v, name, q.Qtype) })
-		if unknown != "" && len(m.Answer) == 0 {
+		if unknown := s.follow(r.Question[0], m); unknown != "" && len(m.Answer) == 0 {
 			m.Rcode = dns.RcodeRefused
 		}
 	}
@@ -131,15 +132,27 @@ func (s *Server) Answer(r *dns.Msg) *dns.Msg {
 	return m
 }
 
-func (s *Server) lookup(v store.View, name string, qtype uint16) (zone.Result, bool) {
-	z := answeringZone(v, dns.CanonicalName(name), qtype)
-	if result, known := s.lookupCloud(v, name, qtype, z); known || z == nil {
-		return result, known
-	}
-	return zone.Zone{Name: z.Name, Node: func(name string) ([]*zone.Set, bool) {
-		n := s.node(v, z, name)
-		return n.sets, n.exists
-	}}.Lookup(name, qtype), true
+// follow is zone.Follow for the public zones and the cloud's names.
+//
+// A CNAME chain enters another account's zone only if that zone is below the previous one. Any account can create a zone with
+// the name of a CNAME's outside target, and a forwarder such as dnsmasq would pass that zone's records on to its clients.
+func (s *Server) follow(q dns.Question, m *dns.Msg) (unknown string) {
+	v := s.DB.Stale()
+	var previous *model.HostedZone
+	return zone.Follow(q, m, func(name string) (zone.Result, bool) {
+		z := answeringZone(v, dns.CanonicalName(name), q.Qtype)
+		if result, known := s.lookupCloud(v, name, q.Qtype, z); known || z == nil {
+			return result, known
+		}
+		if previous != nil && z.Account != previous.Account && !zone.Within(z.Name, previous.Name) {
+			return zone.Result{}, false
+		}
+		previous = z
+		return zone.Zone{Name: z.Name, Node: func(name string) ([]*zone.Set, bool) {
+			n := s.node(v, z, name)
+			return n.sets, n.exists
+		}}.Lookup(name, q.Qtype), true
+	})
 }
 
 // node is readNode with a cache, which saves parsing the values for each question. Any change of a record set empties it.
@@ -164,11 +177,7 @@ func (s *Server) node(v store.View, z *model.HostedZone, name string) node {
 
 // allowLarge counts a large answer to the client's network.
 func (s *Server) allowLarge(client netip.Addr) bool {
-	bits := 24
-	if client.Is6() {
-		bits = 56
-	}
-	network, _ := client.Prefix(bits) // both lengths are valid
+	network := clientNetwork(client)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.large[network] == nil {

@@ -40,6 +40,7 @@ func cloud(t testing.TB) (*store.Memory, *nameserver.Server) {
 		forward := []model.ListenerAction{{Type: "forward", Groups: []model.WeightedGroup{{Group: "group", Weight: 1}}}}
 		return errors.Join(nameserver.SetDomain(tx, "old.test"), nameserver.SetDomain(tx, "cloud.test"),
 			store.LoadBalancers.Put(tx, &model.LoadBalancer{ID: balancer, Owned: owner, Name: "web", Type: model.BalancerNetwork, VPC: "vpc-1", DualStack: true}),
+			store.Hosts.Put(tx, &model.Host{ID: "host-1", Edge: model.HostEdge{IPv6: model.HostIPv6{Mode: model.IPv6OutsideRouted}}}),
 			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "node-1", Balancer: balancer, Interface: "eni-1", Host: "host-1", State: model.NATAvailable}),
 			store.Interfaces.Put(tx, &model.Interface{
 				ID: "eni-1", Owned: owner, VPC: "vpc-1", PrivateIP: netip.MustParseAddr("10.0.0.9"), PublicIP: netip.MustParseAddr("198.19.0.9"),
@@ -67,6 +68,8 @@ func cloud(t testing.TB) (*store.Memory, *nameserver.Server) {
 		ns.Set("sub.example.test.", "NS", "ns.sub.example.test."), ns.Set("ns.sub.example.test.", "A", "10.0.0.53"),
 		ns.Set("sub.example.test.", "DS", "1 13 1 0123456789012345678901234567890123456789"), ns.Set("many.example.test.", "A", many...),
 		ns.Set("some.example.test.", "A", many[:50]...), ns.Set("given.example.test.", "NS", "ns.cloud.test."),
+		ns.Set("shop.example.test.", "CNAME", "vendor.test."), ns.Set("team.example.test.", "CNAME", "given.example.test."),
+		ns.Set("few.example.test.", "A", many[:20]...),
 		alias("example.test.", "A", "Z1", "www.example.test.", false), alias("broken.example.test.", "A", "Z1", "none.example.test.", false),
 		alias("lb.example.test.", "A", model.BalancerHostedZone, "dualstack."+balancerName+"amazonaws.com.", false),
 		alias("lb.example.test.", "AAAA", model.BalancerHostedZone, balancerName+"cloud.test.", false))
@@ -76,6 +79,7 @@ func cloud(t testing.TB) (*store.Memory, *nameserver.Server) {
 	ns.AddZone(t, db, model.HostedZone{ID: "Z4", Account: stranger, Name: "given.example.test.", Created: later}, ns.Set("given.example.test.", "A", "10.4.0.1"))
 	ns.AddZone(t, db, model.HostedZone{ID: "Z5", Account: account, Name: "private.test.", Private: true, VPCs: []model.ZoneVPC{{ID: "vpc-1"}}},
 		ns.Set("db.private.test.", "CNAME", "app.example.test."))
+	ns.AddZone(t, db, model.HostedZone{ID: "Z6", Account: stranger, Name: "vendor.test."}, ns.Set("vendor.test.", "A", "10.6.6.6"))
 	return db, &nameserver.Server{DB: db, Regions: []string{"eu-1"}}
 }
 
@@ -122,6 +126,8 @@ var answers = []struct{ question, want string }{
 	{"own.example.test A", "NOERROR aa A 10.2.0.1"},
 	{"given.example.test A", "NOERROR aa A 10.4.0.1"},
 	{"given.example.test DS", "NOERROR aa; SOA example.test. 300"},
+	{"team.example.test A", "NOERROR aa A 10.4.0.1, CNAME given.example.test."},
+	{"shop.example.test A", "NOERROR aa CNAME vendor.test."}, // not from the stranger's zone
 	{"db.private.test A", "REFUSED"},
 	{"elsewhere.invalid A", "REFUSED"},
 	{balancerName + "amazonaws.com A", "NOERROR aa A 198.19.0.9"},
@@ -202,8 +208,9 @@ func TestDig(t *testing.T) {
 		return string(out)
 	}
 	header := regexp.MustCompile(`(?s)status: (\w+).*?flags: ([a-z ]+);`)
-	for _, c := range answers {
-		out, m := dig(c.question), new(dns.Msg)
+	for i := range 2 * len(answers) {
+		c, transport := answers[i/2], []string{"+notcp", "+tcp"}[i%2]
+		out, m := dig(transport+" "+c.question), new(dns.Msg)
 		found := header.FindStringSubmatch(out)
 		if found == nil || strings.Contains(out, "malformed") {
 			t.Fatalf("dig %s:\n%s", c.question, out)
@@ -247,16 +254,16 @@ func TestSizesAndRefusals(t *testing.T) {
 	if m := exchange(t, "udp", address, large); m.Truncated || len(m.Answer) != 50 {
 		t.Errorf("50 addresses with EDNS: %v", m)
 	}
-	if m := exchange(t, "udp", address, question("many.example.test A").SetEdns0(4096, false)); !m.Truncated {
-		t.Errorf("200 addresses fit into a datagram: %v", m)
+	if m := exchange(t, "udp", address, question("many.example.test A").SetEdns0(4096, false)); !m.Truncated || len(m.Answer) > 0 || m.IsEdns0() == nil {
+		t.Errorf("200 addresses over UDP: %v", m)
 	}
 	if m := exchange(t, "tcp", address, question("many.example.test A")); m.Truncated || len(m.Answer) != 200 {
 		t.Errorf("200 addresses over TCP: %v", m)
 	}
 	testkit.Wait(t, time.Minute, "a flood of large answers to be truncated", func() bool {
 		for range 200 {
-			if exchange(t, "udp", address, large).Truncated {
-				return true
+			if m := exchange(t, "udp", address, question("few.example.test A")); m.Truncated {
+				return len(m.Answer) == 0
 			}
 		}
 		return false
