@@ -92,7 +92,8 @@ func matters(x store.Write) bool {
 			h.Up, h.UpChanged, h.Cordoned, h.Draining = false, h.Registered, false, false
 			h.DiskMiB, h.FreeMiB, h.GrowthMiB, h.Unready, h.Machines, h.CPU = 0, 0, 0, "", nil, ""
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
-			h.Edge = model.HostEdge{IPv6: model.HostIPv6{Addresses: h.Edge.IPv6.Addresses}}
+			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
+			h.Edge.IPv6.Problem = ""
 			h.Machine, h.Failing, h.Repository, h.RepositoryPlace = "", model.Failing{}, "", ""
 		})
 	}

@@ -3,6 +3,7 @@ package dispatch
 import (
 	"errors"
 	"fmt"
+	"net/netip"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -49,6 +50,36 @@ func TestRecordSetsGoOneByOne(t *testing.T) {
 	step("a disassociation", 1, 103, func(tx *store.Tx) error {
 		return change(tx, store.HostedZones, "Z1", func(z *model.HostedZone) { z.VPCs = nil })
 	})
+}
+
+// TestAliasFollowsTheLANPrefix: a load balancer's outside IPv6 address changes with a report of the node's host.
+func TestAliasFollowsTheLANPrefix(t *testing.T) {
+	db := store.NewMemory()
+	world(t, db)
+	b := &model.LoadBalancer{ID: "loadbalancer/net/web/00ab", Owned: owner, Name: "web", Type: model.BalancerNetwork, DualStack: true}
+	update(t, db, func(tx *store.Tx) error {
+		return errors.Join(setZoneFeature(tx, model.FeatureHostedZones), store.LoadBalancers.Put(tx, b),
+			store.Hosts.Put(tx, &model.Host{ID: "host-edge"}),
+			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "node", Balancer: b.ID, Interface: "eni-node", Host: "host-edge", State: model.NATAvailable}),
+			store.Interfaces.Put(tx, &model.Interface{
+				ID: "eni-node", PrivateIP: netip.MustParseAddr("10.9.0.9"), IPv6: []model.IPv6Address{{IP: netip.MustParseAddr("2001:db8::9")}},
+			}))
+	})
+	ns.AddZone(t, db, model.HostedZone{ID: "Z", Account: owner.Account, Name: "public.test."},
+		model.RecordSet{Name: "public.test.", Type: "AAAA", Alias: model.RecordAlias{Zone: model.BalancerHostedZone, Name: b.DNSName() + "."}})
+	f := newFleet(t, db, hostA)
+	f.send(hostA)
+	for _, text := range []string{"2001:db8:1::/64", "2001:db8:2::/64"} {
+		prefix := netip.MustParsePrefix(text)
+		update(t, db, func(tx *store.Tx) error {
+			return change(tx, store.Hosts, "host-edge", func(h *model.Host) { h.Edge.IPv6 = model.HostIPv6{Mode: model.IPv6OutsideLAN, LANPrefix: prefix} })
+		})
+		f.all.turn()
+		put := f.send(hostA).GetPut()
+		if len(put) != 1 || len(put[0].GetRecordSet().GetData()) != 1 || !prefix.Contains(netip.AddrFrom16([16]byte(put[0].GetRecordSet().Data[0]))) {
+			t.Errorf("with the prefix %s, the host was sent %v", prefix, put)
+		}
+	}
 }
 
 // TestZonesFollowTheState is TestSetsFollowTheState for the rows of Route 53.
