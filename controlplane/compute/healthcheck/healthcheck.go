@@ -108,7 +108,8 @@ func (c *Checker) reconcile(ctx context.Context, db store.DB, id string, now tim
 
 	interval, p := time.Duration(check.IntervalSeconds)*time.Second, c.recall(id)
 	since := now.Sub(p.last)
-	if p.version != check.Version || since < 0 || since > 3*interval { // the check has changed, or another server has led
+	// After a long gap, another server has led. After a short one, many endpoints that time out have kept the workers busy.
+	if p.version != check.Version || since < 0 || since > refreshEvery {
 		p = progress{version: check.Version}
 	} else if since < interval {
 		return interval - since, nil

@@ -145,7 +145,9 @@ func TestThresholdAndNewLeader(t *testing.T) {
 	if attempts(200, true, true); db.Stale().Version() != written {
 		t.Error("an unchanged result was written again")
 	}
-	attempts(500, true, false, false)
+	attempts(500, true)
+	now = now.Add(time.Minute) // a late attempt still counts as the next one
+	attempts(500, false, false)
 	leader = &Checker{Reach: loopback}
 	attempts(200, false, true)
 	if got := Status(db.Stale(), &check, now); !strings.HasPrefix(got.Report, "Success") || !strings.Contains(got.Failure, "500") {
