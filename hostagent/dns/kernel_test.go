@@ -15,14 +15,17 @@ import (
 )
 
 // world is two VPCs' namespaces with the same addresses, and a guest in the first.
-type world struct{ vpc, twin, guest *nstest.NS }
+type world struct {
+	vpc, twin, guest *nstest.NS
+	records          Records
+}
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip")
 	name := func(s string) string { return fmt.Sprintf("mt-dns%d-%s", os.Getpid(), s) }
-	w := &world{nstest.New(t, name("v")), nstest.New(t, name("w")), nstest.New(t, name("g"))}
+	w := &world{vpc: nstest.New(t, name("v")), twin: nstest.New(t, name("w")), guest: nstest.New(t, name("g"))}
 	w.vpc.MustIP(t, "link add br0 type bridge", "addr add 172.31.0.1/20 dev br0", "link set br0 up", "addr add 169.254.169.253/32 dev lo", "addr add 172.31.0.2/32 dev lo")
 	w.twin.MustIP(t, "addr add 169.254.169.253/32 dev lo", "addr add 172.31.0.2/32 dev lo")
 	if err := nstest.Join(w.vpc, "tapa", w.guest, "02:00:00:00:00:05"); err != nil {
@@ -35,7 +38,7 @@ func newWorld(t *testing.T) *world {
 
 func (w *world) serve(t *testing.T, v *fakeVPCs, up string) (stop func()) {
 	t.Helper()
-	s := New(Config{VPCs: v, Resolvers: []string{up}, InNamespace: func(id string, fn func() error) error {
+	s := New(Config{VPCs: v, Records: w.records, Resolvers: []string{up}, InNamespace: func(id string, fn func() error) error {
 		if id == testVPC {
 			return w.vpc.Do(fn)
 		}
