@@ -20,8 +20,8 @@ func remoteFlags(f *pflag.FlagSet) {
 	f.String("tls-key", "", "PEM `file` with the private key for --tls-cert (default: the certificate's file)")
 	f.String("tls-ca", "", "PEM `file` with the private CA that issued your certificate or your proxy's, for the profile of mica aws-config")
 	f.StringSlice("acme-name", nil, "DNS `names` for which to get certificates by ACME; the CA must reach --listen on port 443 of each name")
-	f.String("acme-directory", "", "directory `URL` of the ACME server for --acme-name and for the certificates that accounts request "+
-		"from ACM; empty disables such requests")
+	f.String("acme-directory", "", "directory `URL` of the ACME server for --acme-name and, with --listen-dns, for the certificates that "+
+		"accounts request from ACM; empty disables such requests")
 	f.String("acme-email", "", "contact `address` for the ACME account")
 	f.String("acme-ca", "", "PEM `file` with the CA of a private ACME server (default: the system's CAs)")
 	f.Bool("acme-accept-terms", false, "agree to the terms of service of the ACME server; required to get any certificate from it")

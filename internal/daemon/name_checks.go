@@ -47,7 +47,9 @@ func nameChecks(ctx context.Context, cfg *Config, server *nameserver.Server) []d
 			jobs = append(jobs, func() []doctor.Check { return []doctor.Check{delegationCheck(ctx, cfg.Resolvers, server, domain)} })
 		}
 	}
-	jobs = append(jobs, func() []doctor.Check { return slices.Concat(privateZoneChecks(v), requestChecks(ctx, cfg, v)) })
+	jobs = append(jobs, func() []doctor.Check {
+		return slices.Concat(domainOwnerChecks(cfg, v), privateZoneChecks(v), requestChecks(ctx, cfg, v))
+	})
 	results := make([][]doctor.Check, len(jobs))
 	var running sync.WaitGroup
 	for i, job := range jobs {
@@ -115,6 +117,19 @@ func delegationCheck(ctx context.Context, resolvers []string, server *nameserver
 	return check
 }
 
+// domainOwnerChecks warns if another account had a public zone for --dns-domain before the operator chose that domain.
+func domainOwnerChecks(cfg *Config, v store.View) []doctor.Check {
+	z := nameserver.PublicZone(v, cfg.DNSDomain+".")
+	if z == nil || z.Account == cfg.AccountID {
+		return nil
+	}
+	return []doctor.Check{{
+		Name: "DNS domain", Status: doctor.Warn, Fix: "choose another --dns-domain, or have the account delete its zone",
+		Detail: fmt.Sprintf("%s is in the public zone %s (%s) of account %s, which can get certificates for the domain's names",
+			cfg.DNSDomain, z.Name, z.ID, z.Account),
+	}}
+}
+
 // privateZoneChecks names the hosts whose guests cannot resolve the names in private zones.
 func privateZoneChecks(v store.View) []doctor.Check {
 	if store.HostedZones.Count(v, "vpc", "") == 0 {
@@ -166,7 +181,7 @@ func requestChecks(ctx context.Context, cfg *Config, v store.View) (out []doctor
 		check.Fix = "check --acme-directory, and --acme-ca for a private CA"
 	case ca.Directory == "":
 		check.Status, check.Detail = doctor.Warn, "requested certificates are not issued or renewed while this server leads"
-		check.Fix = "set --acme-directory and --acme-accept-terms on every server"
+		check.Fix = "set --acme-directory, --acme-accept-terms and --listen-dns on every server"
 	}
 	return append([]doctor.Check{check}, out...)
 }

@@ -70,6 +70,8 @@ check = r53.create_health_check(CallerReference="web", HealthCheckConfig=dict(
     Type="HTTP_STR_MATCH", IPAddress=guest["PublicIpAddress"], SearchString=i, RequestInterval=10, FailureThreshold=1))["HealthCheck"]["Id"]
 record(public, "www.example.test", "A", guest["PublicIpAddress"], SetIdentifier="1", Failover="PRIMARY", HealthCheckId=check)
 record(public, "www.example.test", "A", "10.9.9.9", SetIdentifier="2", Failover="SECONDARY")
+record(public, "w.example.test", "A", "10.7.7.1", SetIdentifier="1", Weight=1, HealthCheckId=check)
+record(public, "w.example.test", "A", "10.7.7.2", SetIdentifier="2", Weight=0)
 print(arn, check, app["DNSName"], guest["PublicDnsName"], guest["PublicIpAddress"], guest["PrivateIpAddress"])`))
 	arn, check, balancer, publicName, publicIP, privateIP := facts[0], facts[1], facts[2], facts[3], facts[4], facts[5]
 	resolves := func(name, want string) {
@@ -86,11 +88,20 @@ print(arn, check, app["DNSName"], guest["PublicDnsName"], guest["PublicIpAddress
 	}
 
 	resolves("www.example.test", "10.9.9.9") // the guest's group stops the check
+	resolves("w.example.test", "10.7.7.2")
+	outside := func() string { return dig("www.example.test") + " " + dig("w.example.test") }
+	if got := outside(); got != "10.9.9.9 10.7.7.2" {
+		t.Errorf("while the check fails, the listener answers %s", got)
+	}
 	m.Python(zoned + fmt.Sprintf("check = %q", check) + `
 ec2.authorize_security_group_ingress(GroupName="default", IpProtocol="tcp", FromPort=80, ToPort=80, CidrIp="0.0.0.0/0")
 until("health", lambda: "was found" in r53.get_health_check_status(HealthCheckId=check)["HealthCheckObservations"][0]["StatusReport"]["Status"])
 record(zone("corp.test"), "db.corp.test", "A", "10.8.8.8")`)
 	resolves("www.example.test", publicIP)
+	resolves("w.example.test", "10.7.7.1")
+	if got := outside(); got != publicIP+" 10.7.7.1" {
+		t.Errorf("while the check passes, the listener answers %s", got)
+	}
 	resolves("db.corp.test", "10.8.8.8")
 
 	served := func() *x509.Certificate {

@@ -21,7 +21,9 @@ import (
 // adds an action adds its command to testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
 	testkit.NotShort(t)
-	m, dir := Start(t, Options{Sim: true, Flags: []string{"--issuer-reach", "127.0.0.1"}}), t.TempDir()
+	ca := "https://" + freeAddress(t) // it is not contacted, because the requested certificate gets no validation record
+	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", freeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
+	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
 		t.Fatal(err)
@@ -52,7 +54,8 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Config{}).Registry.Actions() {
-		if a.Service != "ec2" && a.Name != "ConfirmSubscription" { // its token comes by mail: TestPeopleAreNotified
+		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
+		if a.Service != "ec2" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" {
 			wantCalled(a.Of.Signs, a.Name)
 		}
 	}

@@ -25,7 +25,7 @@ type Config struct {
 	Transport http.RoundTripper
 }
 
-const noDirectory = "This cloud has no CA for requested certificates. Ask the operator to set --acme-directory and --acme-accept-terms."
+const noDirectory = "This cloud has no CA for requested certificates. Ask the operator to set --acme-directory, --acme-accept-terms and --listen-dns."
 
 const (
 	// validationTime is how long ACM waits for a new certificate's validation.

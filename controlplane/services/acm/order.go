@@ -35,7 +35,7 @@ var keyGenerators = map[string]func() (crypto.Signer, error){
 // propagationDelay lets every server apply the challenges before the CA asks one of them.
 const propagationDelay = time.Second
 
-var errNoDirectory = errors.New("--acme-directory is not set")
+var errNoDirectory = errors.New("this server lacks --acme-directory, --acme-accept-terms or --listen-dns")
 
 // issued is a certificate from the CA, in PEM format.
 type issued struct {

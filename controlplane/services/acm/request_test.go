@@ -126,6 +126,24 @@ func TestPendingRequest(t *testing.T) {
 	}
 }
 
+// TestOrderWithoutDirectory: the operator has removed the CA after a request. Package acme's default would be Let's Encrypt.
+func TestOrderWithoutDirectory(t *testing.T) {
+	ca := new(unreachable)
+	c := newRequester(t, acm.Config{Transport: ca})
+	owner := model.Owned{Account: servicetest.Account, Region: servicetest.Region}
+	id := owner.ARNOf("acm", "certificate/00000000-0000-0000-0000-000000000000")
+	c.Vars["arn"] = id
+	c.Update(func(tx *store.Tx) error {
+		return errors.Join(store.Certificates.Put(tx, &model.Certificate{ID: id, Owned: owner}), store.CertificateRequests.Put(tx,
+			&model.CertificateRequest{ID: id, Owned: owner, Names: []string{"example.test"}, KeyAlgorithm: "RSA_2048", Requested: time.Now()}))
+	})
+	c.addRecord("Z", "0")
+	if c.work(0); ca.attempts > 0 {
+		t.Error("a CA was contacted")
+	}
+	c.Refused("RequestInProgressException: --acme-directory", getIssued)
+}
+
 // TestIssuedByPebble orders from a real ACME server, which asks the real DNS listener.
 func TestIssuedByPebble(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
