@@ -36,6 +36,8 @@ type Config struct {
 	Now     func() time.Time // this server's wall clock, for others to compare. Default: time.Now
 	// SealKeys are the keys of this server's key file, which other servers get.
 	SealKeys *seal.Keyring
+	// InterfaceAddrs lists this machine's addresses, as net.InterfaceAddrs does. If it is nil, the server reports none.
+	InterfaceAddrs func() ([]net.Addr, error)
 
 	// CertificateLife is how long members' certificates are good. Default: 30 days.
 	CertificateLife time.Duration
@@ -58,6 +60,8 @@ type Cluster struct {
 	node   atomic.Pointer[consensus.Node]
 	asker  asker
 	health health
+
+	addresses ownAddresses
 
 	kept     atomic.Pointer[join.Roster] // the newest that was kept
 	asking   sync.Mutex                  // for a newer one, and keeping it

@@ -232,7 +232,7 @@ func putServer(tx *store.Tx, s model.Server) error {
 	}
 	s.Joined = tx.Now()
 	if old := store.Servers.Get(tx, s.ID); old != nil {
-		if s.Joined = old.Joined; *old == s {
+		if s.Joined = old.Joined; old.Equal(s) {
 			return nil
 		}
 	}

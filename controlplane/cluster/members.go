@@ -98,6 +98,9 @@ func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
 		return err
 	}
 	n := c.node.Load()
+	if err := c.writeAddresses(ctx, n); err != nil {
+		return err
+	}
 	c.probe(ctx, n, &c.health)
 	if round%600 == 0 { // five minutes
 		c.warnOfClocks(c.view(n))
@@ -134,7 +137,9 @@ func (c *Cluster) writeSelf(tx *store.Tx) error {
 			return err
 		}
 	}
-	return putServer(tx, c.self())
+	server := c.self()
+	server.IPv6 = c.ipv6Addresses(tx)
+	return putServer(tx, server)
 }
 
 func (c *Cluster) self() model.Server {
@@ -148,6 +153,7 @@ func (c *Cluster) announce(ctx context.Context) {
 		changed := n.Changed()
 		row := store.Servers.Get(n.Stale(), c.ID())
 		self := c.self()
+		self.IPv6 = c.ipv6Addresses(n.Stale())
 		if row != nil {
 			self.Joined = row.Joined
 		}
@@ -155,7 +161,7 @@ func (c *Cluster) announce(ctx context.Context) {
 			c.outcast(ctx, n)
 		}
 		var pause <-chan time.Time
-		if !n.Leader() && row != nil && *row != self {
+		if !n.Leader() && row != nil && !row.Equal(self) {
 			if leader := n.LeaderServer(); leader.ID != "" && leader.ID != c.ID() {
 				if err := join.Post(ctx, c.client, leader.Address, pathAnnounce, self, &struct{}{}); err != nil && ctx.Err() == nil {
 					c.cfg.Log.Warn("cannot report this server's address to the leader", "err", err)

@@ -58,7 +58,11 @@ func (n *Network) lookAround() error {
 	return nil
 }
 
-var ipv4 = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
+var (
+	ipv4 = regexp.MustCompile(`\b[0-9]{1,3}(\.[0-9]{1,3}){3}\b`)
+	// A mount has an IPv6 address in brackets in its source, or as the value of an option such as addr.
+	ipv6 = regexp.MustCompile(`[\[=]([0-9a-fA-F]{0,4}(?::[0-9a-fA-F]{0,4}){2,7})`)
+)
 
 // storageServers are the machines that have a folder, if it is on theirs: what the mount names of
 // them. mounts is /proc/self/mountinfo.
@@ -74,7 +78,11 @@ func storageServers(mounts, folder string) (out []netip.Addr) {
 			best, on = len(at), what
 		}
 	}
-	for _, s := range ipv4.FindAllString(on, -1) {
+	found := ipv4.FindAllString(on, -1)
+	for _, m := range ipv6.FindAllStringSubmatch(on, -1) {
+		found = append(found, m[1])
+	}
+	for _, s := range found {
 		if a, err := netip.ParseAddr(s); err == nil && a.IsGlobalUnicast() {
 			out = append(out, a)
 		}

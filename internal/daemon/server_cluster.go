@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -113,6 +114,7 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 	s.cluster, err = cluster.New(cluster.Config{
 		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.now, SealKeys: s.keys,
 		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.zone,
+		InterfaceAddrs: net.InterfaceAddrs,
 	})
 	if err != nil {
 		return err

@@ -36,6 +36,9 @@ func (a *assigner) members() *agentpb.Item {
 		host, _, _ := net.SplitHostPort(s.Address)
 		ip, _ := netip.ParseAddr(host) // a name is resolved by nobody here
 		known[ip] = true
+		for _, ip := range s.IPv6 {
+			known[ip] = true
+		}
 	}
 	delete(known, netip.Addr{})
 	if n < 2 || len(known) == 0 {

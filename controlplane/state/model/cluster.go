@@ -1,6 +1,10 @@
 package model
 
-import "time"
+import (
+	"net/netip"
+	"slices"
+	"time"
+)
 
 // Server is a server of the cluster: where the others reach it, as it said itself.
 type Server struct {
@@ -9,6 +13,14 @@ type Server struct {
 	Address string // of its cluster port
 	Version string
 	Joined  time.Time
+	// IPv6 are its machine's IPv6 addresses, sorted, without link-local ones. Guests cannot reach them.
+	IPv6 []netip.Addr `since:"11"`
+}
+
+// Equal reports whether two rows have the same content.
+func (s *Server) Equal(o Server) bool {
+	return s.ID == o.ID && s.Name == o.Name && s.Address == o.Address && s.Version == o.Version && s.Joined.Equal(o.Joined) &&
+		slices.Equal(s.IPv6, o.IPv6)
 }
 
 // Membership says that a server or a host was given a certificate, and whether it is
