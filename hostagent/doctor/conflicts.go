@@ -28,29 +28,12 @@ func (h *host) owner(_ context.Context, cfg Config) Check {
 // accept in one of nftables' tables says nothing in another: every one has to let a packet pass.
 func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 	c := Check{Name: "other firewalls", Status: Pass, Detail: "no chain outside iptables drops forwarded guest traffic"}
-	list := h.chains
-	if list == nil {
-		list = kernel.FilterChains
-	}
-	chains, err := list(cfg.Prefix)
+	names, fixes, err := h.closedChains(cfg.Prefix, func(f kernel.FilterChain) bool {
+		return f.Family == "inet" || f.Family == "ip" && f.Table != "filter" // forwardPolicy checks iptables, and ipv6Outside ip6
+	})
 	if err != nil {
 		c.Status, c.Detail, c.Fix = Warn, err.Error(), "run as root; on a kernel without nf_tables there is nothing to fix"
 		return c
-	}
-	var names, fixes []string
-	for _, f := range chains {
-		if !f.Closed || f.Ours || f.Hook != "forward" || f.Family == "ip" && f.Table == "filter" { // iptables' own is the next check's
-			continue
-		}
-		names = append(names, f.String())
-		if f.Table == "firewalld" {
-			fixes = append(fixes, firewalldFix(cfg.Prefix))
-			continue
-		}
-		links := plan.GatewayPattern(cfg.Prefix) + "*"
-		fixes = append(fixes, fmt.Sprintf("nft insert rule %[1]s iifname \"%[2]s\" accept; "+
-			"nft insert rule %[1]s oifname \"%[2]s\" accept   (also add the rules to the file that defines the table, such as /etc/nftables.conf; "+
-			"security groups still apply)", f, links))
 	}
 	if len(names) > 0 {
 		c.Status = Fail
@@ -59,6 +42,30 @@ func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
 		c.Fix = strings.Join(fixes, "; ")
 	}
 	return c
+}
+
+// closedChains names the selected chains that drop what is forwarded for guests, and returns the commands that open them.
+func (h *host) closedChains(prefix string, selected func(kernel.FilterChain) bool) (names, fixes []string, err error) {
+	list := h.chains
+	if list == nil {
+		list = kernel.FilterChains
+	}
+	chains, err := list(prefix)
+	for _, f := range chains {
+		if !f.Closed || f.Ours || f.Hook != "forward" || !selected(f) {
+			continue
+		}
+		names = append(names, f.String())
+		if f.Table == "firewalld" {
+			fixes = append(fixes, firewalldFix(prefix))
+			continue
+		}
+		links := plan.GatewayPattern(prefix) + "*"
+		fixes = append(fixes, fmt.Sprintf("nft insert rule %[1]s iifname \"%[2]s\" accept; "+
+			"nft insert rule %[1]s oifname \"%[2]s\" accept   (also add the rules to the file that defines the table, such as /etc/nftables.conf; "+
+			"security groups still apply)", f, links))
+	}
+	return names, fixes, err
 }
 
 // firewalldFix lets guests out, and others reach them.

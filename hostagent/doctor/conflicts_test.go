@@ -149,6 +149,7 @@ func TestOtherFirewalls(t *testing.T) {
 		"with a rule for guests":      func(c *kernel.FilterChain) { c.Ours = true },
 		"for what comes to the host":  func(c *kernel.FilterChain) { c.Hook = "input" },
 		"that iptables' check judges": func(c *kernel.FilterChain) { c.Family = "ip" },
+		"for IPv6 only":               func(c *kernel.FilterChain) { c.Family = "ip6" },
 	} {
 		c := closed
 		change(&c)

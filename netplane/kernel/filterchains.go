@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/google/nftables"
 	"github.com/google/nftables/expr"
@@ -25,11 +26,11 @@ func (c FilterChain) String() string { return c.Family + " " + c.Table + " " + c
 
 var (
 	filterHooks = map[nftables.ChainHook]string{*nftables.ChainHookForward: "forward", *nftables.ChainHookInput: "input"}
-	families    = map[nftables.TableFamily]string{nftables.TableFamilyINet: "inet", nftables.TableFamilyIPv4: "ip"}
+	families    = map[nftables.TableFamily]string{nftables.TableFamilyINet: "inet", nftables.TableFamilyIPv4: "ip", nftables.TableFamilyIPv6: "ip6"}
 )
 
-// FilterChains lists nf_tables' chains that IPv4 packets must pass on this host, iptables' own
-// among them.
+// FilterChains lists nf_tables' chains that IPv4 or IPv6 packets must pass on this host, those of iptables
+// and ip6tables among them.
 func FilterChains(prefix string) ([]FilterChain, error) {
 	c, err := nftables.New()
 	if err != nil {
@@ -55,6 +56,10 @@ func FilterChains(prefix string) ([]FilterChain, error) {
 		f.Closed = f.Closed || len(rules) > 0 && refusesAll(rules[len(rules)-1])
 		for _, other := range chains { // the rule may be in a chain that this one calls
 			if f.Ours || !f.Closed || other.Table.Name != chain.Table.Name || other.Table.Family != chain.Table.Family {
+				continue
+			}
+			// Mica's own chains open only the chain of iptables that calls them.
+			if chain.Name != "FORWARD" && chain.Name != "INPUT" && strings.HasPrefix(other.Name, strings.ToUpper(prefix)+"-") {
 				continue
 			}
 			if rules, err = c.GetRules(other.Table, other); err != nil {
