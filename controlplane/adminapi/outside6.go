@@ -104,7 +104,7 @@ func walkOutside(r store.Reader, q reach.Query) (model.Reachability, []string) {
 	switch {
 	case gate < 0:
 	case gate == 0:
-		if !w.cross(got.Forward[0].Header.Destination).IsValid() {
+		if !w.cross(got.Forward[0].Header.Destination, inbound).IsValid() {
 			got = blocked(got.Forward[:1])
 		}
 	default:
@@ -116,7 +116,7 @@ func walkOutside(r store.Reader, q reach.Query) (model.Reachability, []string) {
 // leave continues a walk from the gateway through which it leaves its VPC.
 func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) model.Reachability {
 	header := got.Forward[gate].Header
-	if header.Source = w.cross(header.Source); !header.Source.IsValid() {
+	if header.Source = w.cross(header.Source, outbound); !header.Source.IsValid() {
 		return blocked(got.Forward[:gate+1])
 	}
 	n, inside := w.owner(header.Destination)
@@ -124,7 +124,7 @@ func (w *outsideWalk) leave(q reach.Query, got model.Reachability, gate int) mod
 		w.noteMember(header.Destination)
 		return got
 	}
-	outside := w.cross(inside)
+	outside := w.cross(inside, inbound)
 	if !outside.IsValid() {
 		return blocked(got.Forward[:gate+1])
 	}
@@ -158,9 +158,14 @@ func blocked(hops []model.Hop) model.Reachability {
 	return model.Reachability{Forward: hops[:last], Obstacles: []model.Obstacle{{Code: codeNoOutside, Hop: hops[last]}}}
 }
 
+// direction says which way a new connection crosses a gateway.
+type direction bool
+
+const outbound, inbound direction = false, true
+
 // cross returns the address under which an interface's address appears outside, or the zero Addr if it does not.
 // An interface that is on no host is judged only by its VPC.
-func (w *outsideWalk) cross(inside netip.Addr) netip.Addr {
+func (w *outsideWalk) cross(inside netip.Addr, way direction) netip.Addr {
 	n := store.InterfaceWithIPv6(w.r, inside)
 	if n == nil {
 		return inside
@@ -176,11 +181,14 @@ func (w *outsideWalk) cross(inside netip.Addr) netip.Addr {
 		note("Host %s has no way to the outside for IPv6: %s.", h.Name, edge.Problem)
 	case !edge.LANPrefix.IsValid():
 		note("Host %s has no way to the outside for IPv6: its setting ipv6-outside is off.", h.Name)
-	case i < 0:
-		note("Host %s translates addresses into its LAN's prefix, which does not work for the delegated prefixes of %s.", h.Name, n.ID)
+	case i < 0 && way == inbound:
+		note("Host %s translates addresses into its LAN's prefix, so the delegated prefixes of %s accept no connections from outside.", h.Name, n.ID)
+	case len(n.IPv6) == 0:
+		note("On the LAN of host %s, a delegated prefix leaves under its interface's first IPv6 address, but %s has none.", h.Name, n.ID)
 	default:
-		note("Outside its VPC, %s appears as %s, in the present prefix of host %s.", inside, edge.Outside(n.IPv6[i]), h.Name)
-		return edge.Outside(n.IPv6[i])
+		outside := edge.Outside(n.IPv6[max(i, 0)]) // a delegated prefix shares the first address
+		note("Outside its VPC, %s appears as %s, in the present prefix of host %s.", inside, outside, h.Name)
+		return outside
 	}
 	return netip.Addr{}
 }
@@ -208,6 +216,11 @@ func (w *outsideWalk) owner(a netip.Addr) (*model.Interface, netip.Addr) {
 }
 
 func (w *outsideWalk) noteMember(a netip.Addr) {
+	for s := range store.Servers.List(w.r) {
+		if slices.Contains(s.IPv6, a) {
+			w.notes = append(w.notes, fmt.Sprintf("%s belongs to server %s. Guests reach a server's machine only with guest-reach.", a, s.Name))
+		}
+	}
 	for h := range store.Hosts.List(w.r) {
 		if slices.Contains(h.Edge.IPv6.Addresses, a) {
 			w.notes = append(w.notes, fmt.Sprintf("%s belongs to host %s. Guests never reach their own host, and other hosts only with guest-reach.", a, h.Name))

@@ -117,7 +117,9 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 	} else if err != nil {
 		return q, err
 	}
-	if q.Header.Source.IsValid() {
+	if n := store.InterfaceWithIPv6(v, q.Header.Source); q.Header.Source.Is6() && n != nil { // such addresses are unique in the cluster
+		q.Source = n.ID
+	} else if q.Header.Source.IsValid() {
 		if n, _ := (&outsideWalk{r: v}).owner(q.Header.Destination); n != nil {
 			q.Destination = n.ID
 		}

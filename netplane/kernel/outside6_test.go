@@ -364,6 +364,8 @@ func TestIPv6OutsideOnALAN(t *testing.T) {
 	ids := map[netip.Addr]uint64{one.Interfaces[0].IPv6[0]: 0xa1, one.Interfaces[1].IPv6[0]: 0xa2, two.Interfaces[0].IPv6[0]: 0xa3}
 	a.host.Outside6, b.host.Outside6 = plan.Outside6{Mode: plan.Mode6LAN, LANIDs: ids}, plan.Outside6{Mode: plan.Mode6LAN, LANIDs: ids}
 	a.look()
+	container := addr("fd12:3456:789a:100:7::5")
+	one.Interfaces[0].Prefixes6 = []netip.Prefix{netip.PrefixFrom(container, plan.DelegatedBits).Masked()}
 	a.host.VPCs = []plan.VPC{one, two}
 	a.onHost(a.apply)
 	public, egress, other := a.start(one, one.Interfaces[0]), a.start(one, one.Interfaces[1]), a.start(two, two.Interfaces[0])
@@ -377,7 +379,15 @@ func TestIPv6OutsideOnALAN(t *testing.T) {
 	h.router.script("ip route add fd12:3456:789a::/48 via %s", a.address())
 	h.router.isRefused(public.iface.IPv6[0], 80, "that is its inside address")
 	h.keepsGuestsOut(public, addr("2001:db8:1::a1"))
-	a.restartsIdle(out, in, viaEgress, across, hairpin)
+
+	t.Log("a delegated prefix leaves under its interface's outside address")
+	public.script("ip addr add %[1]s/128 dev eth0 nodad preferred_lft 0; ip route add %[2]s via %[3]s dev eth0 src %[1]s", container, homeRouter, plan.RouterLinkLocal)
+	fromPrefix := public.arrives(homeRouter, addr("2001:db8:1::a1"))
+	if from := fromPrefix.LocalAddr().(*net.TCPAddr).AddrPort().Addr(); from != container {
+		t.Errorf("the connection is from %s, want %s", from, container)
+	}
+	h.router.isRefused(container, 80, "a delegated prefix has no outside address")
+	a.restartsIdle(out, in, viaEgress, across, hairpin, fromPrefix)
 
 	t.Log("the router's unicast probe is answered")
 	h.router.script("ip -6 neigh change 2001:db8:1::a1 dev lan nud probe")

@@ -156,6 +156,9 @@ func forgedIPv6ReachesNobody(t *testing.T, w *world, sourceCheck bool) {
 		frame(b.iface.MAC, a.iface.MAC, etherIPv6, honest.packets(plain, mark("bridged"))[0]),
 		frame(router, d.iface.MAC, etherIPv6, honest.packets(plain, mark("from a neighbour's MAC"))[0]),
 		tagged(0x8100, frame(router, a.iface.MAC, etherIPv6, honest.packets(plain, mark("in a VLAN"))[0])))
+	// An advertisement goes to the solicitation's source MAC, and repeats its target.
+	target := netip.AddrFrom16([16]byte([]byte(mark("the answer to a solicitation from a neighbour's MAC") + ".....")))
+	a.send(frame(allNodesMAC, d.iface.MAC, etherIPv6, solicitation(ownLinkLocal, allNodes, target, d.iface.MAC)))
 	// The disguises are well-formed: an allowed datagram passes in them.
 	for _, how := range []string{"behind hop-by-hop options", "behind destination options", "behind a routing header", "in two fragments"} {
 		for _, p := range honest.packets(disguises()[how], "allowed "+how) {
@@ -267,6 +270,11 @@ func TestNeighbourDiscovery(t *testing.T) {
 			if ownAnswer := len(f) > 54 && f[54] == 136 && !bytes.Contains(f, a.iface.MAC) && bytes.Equal(f[6:12], router); !ordinary && !ownAnswer {
 				t.Errorf("%x reached %s", f, to.name)
 			}
+		}
+	}
+	for _, f := range heard.ofType(etherIPv6) {
+		if len(f) > 54 && f[20] == 58 && f[54] == 137 {
+			t.Errorf("the router sent the redirect %x", f)
 		}
 	}
 	if learned := w.sh(v.ID, "sh", "-c", "ip -6 neigh show nud all | grep -v -e PERMANENT -e NOARP; true"); learned != "" {

@@ -334,6 +334,10 @@ func (n *nsBuilder) natTable() Table {
 			in.Rules = append(in.Rules, fmt.Sprintf("-d %s -j DNAT --to-destination %s", host32(a.Public), a.IP))
 			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", host32(a.IP), a.Public))
 		}
+		shared, outside := n.vpc.sharedPrefixes(i)
+		for _, p := range shared {
+			out.Rules = append(out.Rules, fmt.Sprintf("-s %s -j SNAT --to-source %s", p, outside))
+		}
 	}
 	t.Chains = append(t.Chains, in, out)
 	return t

@@ -69,7 +69,20 @@ func (v VPC) routedPrefixes(i Interface) []netip.Prefix {
 	return i.Prefixes6
 }
 
-// privateOf is the reverse of publicOf.
+// sharedPrefixes returns an interface's delegated prefixes that leave under its first outside address, and that address.
+// Nothing outside can open a connection to them.
+func (v VPC) sharedPrefixes(i Interface) ([]netip.Prefix, netip.Addr) {
+	if len(i.Prefixes6) == 0 || v.gateway6.Mode != Mode6LAN {
+		return nil, netip.Addr{}
+	}
+	public := v.public6(i)
+	if len(public) == 0 {
+		return nil, netip.Addr{}
+	}
+	return i.Prefixes6, public[0].Public
+}
+
+// privateOf returns the address that gets the connections to an outside address.
 func (v VPC) privateOf(i Interface, public netip.Addr) (netip.Addr, bool) {
 	for _, a := range v.public(i) {
 		if a.Public == public {
@@ -102,9 +115,9 @@ func (j judge) fromOutside() bool {
 		return f.NATDst.IsValid()
 	}
 	i, here := j.byAddress(f.Dst)
-	outside, public := j.v.publicOf(i, f.Dst)
+	inside, public := j.v.privateOf(i, cmp.Or(f.NATDst, f.Dst))
 	s, _ := j.v.subnet(i.SubnetID)
-	return here && public && outside == cmp.Or(f.NATDst, f.Dst) && j.v.admits6(s, f.Src)
+	return here && public && inside == f.Dst && j.v.admits6(s, f.Src)
 }
 
 // gatewayRaw6 returns the last rules of raw PREROUTING.
@@ -188,6 +201,10 @@ func (n *nsBuilder) buildGateway6(root *HostNamespace) {
 		for _, p := range n.vpc.routedPrefixes(i) {
 			public.Members = append(public.Members, Member{IP: p.Addr(), Bits: p.Bits()})
 			root.Routes = append(root.Routes, Route{To: p, Via: guestHop6, Link: link.Name})
+		}
+		shared, _ := n.vpc.sharedPrefixes(i)
+		for _, p := range shared {
+			public.Members = append(public.Members, Member{IP: p.Addr(), Bits: p.Bits()})
 		}
 	}
 	sortMembers([]Set{public})

@@ -62,6 +62,9 @@ func genIPv6(t *rapid.T, v *plan.VPC) {
 		s := &v.Subnets[n]
 		s.CIDR6 = sixBlock(s.CIDR)
 		for _, r := range genRoutes(t) {
+			if r.Target == plan.TargetInternet && rapid.Bool().Draw(t, "egress-only") {
+				r.Target = plan.TargetEgressOnly
+			}
 			s.Routes = append(s.Routes, plan.SubnetRoute{To: sixBlock(r.To), Target: r.Target})
 		}
 	}

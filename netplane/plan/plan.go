@@ -264,6 +264,9 @@ func (v VPC) publicOf(i Interface, private netip.Addr) (netip.Addr, bool) {
 	if containsAddr(v.routedPrefixes(i), private) {
 		return private, true
 	}
+	if shared, outside := v.sharedPrefixes(i); containsAddr(shared, private) {
+		return outside, true
+	}
 	return netip.Addr{}, false
 }
 
