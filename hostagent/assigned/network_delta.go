@@ -204,7 +204,7 @@ func (a *Set) concerned(s *shares) map[string]bool {
 				if _, there := near[v.Id]; !there {
 					near[v.Id] = false
 				}
-				for _, subnet := range v.Subnets {
+				for _, subnet := range v.AllSubnets() {
 					for _, r := range slices.Concat(subnet.Routes, subnet.Ipv6Routes) {
 						take("remote/" + r.Target)
 					}

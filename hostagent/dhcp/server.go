@@ -348,7 +348,7 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 			return false
 		}
 	}
-	for _, sn := range vpc.GetSubnets() {
+	for _, sn := range vpc.AllSubnets() {
 		if p, err := netip.ParsePrefix(sn.GetCidr()); err == nil && sn.GetId() == subnetID {
 			g.subnet = p.Masked()
 		}

@@ -361,7 +361,7 @@ func (n *Network) Leases(b *agentpb.Boot) []string {
 		}
 		seg := dhcp.Segment{VPCID: i.VpcId, SubnetID: i.SubnetId, Device: plan.BridgeName(i.SubnetId)}
 		out = append(out, fmt.Sprintf("%s %s", i.Id, n.dhcp.Lease(seg, mac)))
-		for _, s := range n.cfg.Set.VPC(i.VpcId).GetSubnets() {
+		for _, s := range n.cfg.Set.VPC(i.VpcId).AllSubnets() {
 			if block, err := netip.ParsePrefix(s.Ipv6Cidr); err == nil && s.Id == i.SubnetId {
 				seg6 := dhcp.Segment6{Segment: seg, CIDR: block, Router: plan.RouterLinkLocal}
 				out = append(out, fmt.Sprintf("%s %s", i.Id, n.dhcp.Lease6(seg6, mac)))

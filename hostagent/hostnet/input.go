@@ -128,7 +128,7 @@ func (r *reader) vpc(v *agentpb.VPC) *plan.VPC {
 	for _, c := range v.Cidrs {
 		out.CIDRs = append(out.CIDRs, r.prefix(v.Id, c))
 	}
-	for _, s := range v.Subnets {
+	for _, s := range v.AllSubnets() {
 		out.Subnets = append(out.Subnets, r.subnet(s))
 	}
 	for _, l := range v.Acls {

@@ -5734,9 +5734,12 @@ type VPC struct {
 	CloudDomains []string      `protobuf:"bytes,1041,rep,name=cloud_domains,json=cloudDomains,proto3" json:"cloud_domains,omitempty"` // names in these domains resolve as those in amazonaws.com do
 	// Everything about IPv6 is in separate fields, here and in other messages, which agents without the feature ipv6
 	// ignore. A VPC without ipv6_cidrs has no ipv6_routes, ipv6_entries or ipv6_rules.
-	Ipv6Cidrs     []string `protobuf:"bytes,1000,rep,name=ipv6_cidrs,json=ipv6Cidrs,proto3" json:"ipv6_cidrs,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Ipv6Cidrs []string `protobuf:"bytes,1000,rep,name=ipv6_cidrs,json=ipv6Cidrs,proto3" json:"ipv6_cidrs,omitempty"`
+	// These subnets are not among subnets, because an agent without the feature ipv6 would reject the whole VPC. They all
+	// have the same link-local cidr, which contains the private_ip of their interfaces, and they have no IPv4 routes.
+	Ipv6OnlySubnets []*Subnet `protobuf:"bytes,1120,rep,name=ipv6_only_subnets,json=ipv6OnlySubnets,proto3" json:"ipv6_only_subnets,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *VPC) Reset() {
@@ -5877,6 +5880,13 @@ func (x *VPC) GetCloudDomains() []string {
 func (x *VPC) GetIpv6Cidrs() []string {
 	if x != nil {
 		return x.Ipv6Cidrs
+	}
+	return nil
+}
+
+func (x *VPC) GetIpv6OnlySubnets() []*Subnet {
+	if x != nil {
+		return x.Ipv6OnlySubnets
 	}
 	return nil
 }
@@ -14167,7 +14177,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xe9\x04\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xad\x05\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
@@ -14188,7 +14198,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12$\n" +
 	"\rcloud_domains\x18\x91\b \x03(\tR\fcloudDomains\x12\x1e\n" +
 	"\n" +
-	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6CidrsJ\x04\b\a\x10\b\"\x85\x01\n" +
+	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\x12B\n" +
+	"\x11ipv6_only_subnets\x18\xe0\b \x03(\v2\x15.mica.agent.v1.SubnetR\x0fipv6OnlySubnetsJ\x04\b\a\x10\b\"\x85\x01\n" +
 	"\x03ACL\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x121\n" +
 	"\aentries\x18\x02 \x03(\v2\x17.mica.agent.v1.ACLEntryR\aentries\x12;\n" +
@@ -15087,116 +15098,117 @@ var file_agent_proto_depIdxs = []int32{
 	46,  // 78: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
 	75,  // 79: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
 	66,  // 80: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	64,  // 81: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	64,  // 82: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 83: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	155, // 84: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	158, // 85: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	73,  // 86: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	77,  // 87: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	77,  // 88: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	82,  // 89: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	82,  // 90: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	69,  // 91: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	92,  // 92: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	95,  // 93: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	91,  // 94: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	47,  // 95: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	96,  // 96: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	31,  // 97: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	84,  // 98: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	86,  // 99: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	85,  // 100: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	24,  // 101: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	52,  // 102: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	52,  // 103: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	29,  // 104: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	74,  // 105: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	37,  // 106: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	87,  // 107: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	89,  // 108: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	88,  // 109: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 110: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	94,  // 111: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	93,  // 112: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 113: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 114: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 115: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	58,  // 116: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	116, // 117: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	117, // 118: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	120, // 119: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	121, // 120: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	124, // 121: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	125, // 122: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	115, // 123: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	111, // 124: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	113, // 125: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	114, // 126: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	108, // 127: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	109, // 128: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	110, // 129: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	118, // 130: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	102, // 131: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	119, // 132: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	41,  // 133: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	98,  // 134: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	99,  // 135: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	100, // 136: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	103, // 137: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	105, // 138: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	107, // 139: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	159, // 140: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	160, // 141: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	161, // 142: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	162, // 143: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	163, // 144: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	164, // 145: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	165, // 146: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	166, // 147: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	167, // 148: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	168, // 149: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	123, // 150: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	127, // 151: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	123, // 152: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	130, // 153: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	169, // 154: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	170, // 155: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	142, // 156: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	149, // 157: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	144, // 158: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	145, // 159: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	143, // 160: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	143, // 161: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	150, // 162: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	147, // 163: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	148, // 164: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	152, // 165: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	156, // 166: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	157, // 167: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	157, // 168: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	73,  // 169: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 170: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	129, // 171: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	133, // 172: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	129, // 173: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	131, // 174: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	53,  // 175: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	135, // 176: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 177: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 178: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	129, // 179: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	134, // 180: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	129, // 181: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	132, // 182: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	54,  // 183: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	136, // 184: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 185: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	178, // [178:186] is the sub-list for method output_type
-	170, // [170:178] is the sub-list for method input_type
-	170, // [170:170] is the sub-list for extension type_name
-	170, // [170:170] is the sub-list for extension extendee
-	0,   // [0:170] is the sub-list for field type_name
+	76,  // 81: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	64,  // 82: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	64,  // 83: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 84: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	155, // 85: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	158, // 86: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	73,  // 87: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	77,  // 88: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	77,  // 89: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	82,  // 90: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	82,  // 91: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	69,  // 92: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	92,  // 93: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	95,  // 94: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	91,  // 95: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	47,  // 96: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	96,  // 97: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	31,  // 98: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	84,  // 99: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	86,  // 100: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	85,  // 101: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	24,  // 102: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	52,  // 103: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	52,  // 104: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	29,  // 105: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	74,  // 106: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	37,  // 107: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	87,  // 108: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	89,  // 109: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	88,  // 110: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 111: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	94,  // 112: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	93,  // 113: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 114: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 115: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 116: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	58,  // 117: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	116, // 118: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	117, // 119: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	120, // 120: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	121, // 121: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	124, // 122: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	125, // 123: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	115, // 124: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	111, // 125: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	113, // 126: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	114, // 127: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	108, // 128: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	109, // 129: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	110, // 130: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	118, // 131: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	102, // 132: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	119, // 133: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	41,  // 134: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	98,  // 135: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	99,  // 136: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	100, // 137: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	103, // 138: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	105, // 139: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	107, // 140: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	159, // 141: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	160, // 142: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	161, // 143: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	162, // 144: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	163, // 145: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	164, // 146: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	165, // 147: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	166, // 148: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	167, // 149: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	168, // 150: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	123, // 151: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	127, // 152: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	123, // 153: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	130, // 154: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	169, // 155: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	170, // 156: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	142, // 157: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	149, // 158: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	144, // 159: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	145, // 160: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	143, // 161: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	143, // 162: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	150, // 163: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	147, // 164: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	148, // 165: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	152, // 166: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	156, // 167: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	157, // 168: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	157, // 169: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	73,  // 170: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 171: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	129, // 172: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	133, // 173: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	129, // 174: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	131, // 175: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	53,  // 176: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	135, // 177: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 178: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 179: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	129, // 180: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	134, // 181: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	129, // 182: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	132, // 183: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	54,  // 184: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	136, // 185: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 186: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	179, // [179:187] is the sub-list for method output_type
+	171, // [171:179] is the sub-list for method input_type
+	171, // [171:171] is the sub-list for extension type_name
+	171, // [171:171] is the sub-list for extension extendee
+	0,   // [0:171] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }

@@ -51,8 +51,8 @@ type Subnet struct {
 	Owned
 	VPC         string
 	Zone        string
-	CIDR        netip.Prefix
-	Default     bool // DefaultForAz
+	CIDR        netip.Prefix // invalid in an IPv6-only subnet
+	Default     bool         // DefaultForAz
 	MapPublicIP bool
 	// Hostname is how instances are named: ip-name or resource-name. ARecord answers for
 	// resource names.
@@ -67,7 +67,7 @@ type Subnet struct {
 	IPv6       IPv6Block `since:"11"` // zero if the subnet has no IPv6 block
 	AssignIPv6 bool      `since:"11"` // AssignIpv6AddressOnCreation
 	AAAARecord bool      `since:"11"` // EnableResourceNameDnsAAAARecord
-	DNS64      bool      `since:"11"` // EnableDns64; only stored, because every interface has an IPv4 address too
+	DNS64      bool      `since:"11"` // EnableDns64; only stored, because there is no NAT64
 }
 
 // Route is an entry of a route table. It has exactly one of Destination, IPv6Destination and PrefixList.
@@ -250,8 +250,11 @@ type PrivateAddress struct {
 	Public netip.Addr // of an Elastic IP; the zero Addr if it has none
 }
 
-// PrivateIPs are all private addresses of the interface, the primary one first.
+// PrivateIPs are all private addresses of the interface, the primary one first. It has none in an IPv6-only subnet.
 func (i *Interface) PrivateIPs() []netip.Addr {
+	if i.IPv6Only() {
+		return nil
+	}
 	out := []netip.Addr{i.PrivateIP}
 	for _, s := range i.Secondary {
 		out = append(out, s.IP)

@@ -486,7 +486,7 @@ func subnetVNI(r *model.Subnet) string {
 }
 
 func interfaceAddresses(r *model.Interface) (out []string) {
-	for _, a := range r.PrivateIPs() {
+	for _, a := range r.GuestIPs() {
 		if a.IsValid() {
 			out = append(out, Key(r.Subnet, a.String()))
 		}
