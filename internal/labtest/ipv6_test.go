@@ -127,32 +127,35 @@ func (l ipv6Lab) fetchFromOutside(a netip.Addr) string {
 	return strings.TrimSpace(string(body))
 }
 
-// balance creates a dual-stack load balancer that forwards to a target group. It waits until the server's DNS has an AAAA
-// record for each of the two nodes, and returns those addresses.
-func (l ipv6Lab) balance(t *testing.T, group string) (arn, name string, nodes []netip.Addr) {
+// balancerTypes has the type of load balancer for each protocol.
+var balancerTypes = map[string]string{"HTTP": "application", "TCP": "network"}
+
+// balance creates a dual-stack load balancer that forwards port 80 to an instance, over the family that targetType names.
+func (l ipv6Lab) balance(t *testing.T, protocol, targetType, instance string) (arn, name string) {
 	t.Helper()
-	created := l.ask(t, "elasticloadbalancing:CreateLoadBalancer", "Name", "web", "IpAddressType", "dualstack",
+	group := between(l.ask(t, "elasticloadbalancing:CreateTargetGroup", "Name", protocol, "Protocol", protocol, "Port", "80", "VpcId", l.vpc,
+		"IpAddressType", targetType, "HealthCheckIntervalSeconds", "10", "HealthCheckTimeoutSeconds", "9"), "<TargetGroupArn>", "</TargetGroupArn>")
+	l.ask(t, "elasticloadbalancing:RegisterTargets", "TargetGroupArn", group, "Targets.member.1.Id", instance)
+	created := l.ask(t, "elasticloadbalancing:CreateLoadBalancer", "Name", protocol, "Type", balancerTypes[protocol], "IpAddressType", "dualstack",
 		"Subnets.member.1", l.subnet, "SecurityGroups.member.1", l.group)
 	arn, name = between(created, "<LoadBalancerArn>", "</LoadBalancerArn>"), between(created, "<DNSName>", "</DNSName>")
-	l.ask(t, "elasticloadbalancing:CreateListener", "LoadBalancerArn", arn, "Protocol", "HTTP", "Port", "80",
+	l.ask(t, "elasticloadbalancing:CreateListener", "LoadBalancerArn", arn, "Protocol", protocol, "Port", "80",
 		"DefaultActions.member.1.Type", "forward", "DefaultActions.member.1.TargetGroupArn", group)
-	testkit.Wait(t, deadline, "two AAAA records of "+name, func() bool {
+	return arn, name
+}
+
+// nodesOf waits until the server's DNS has an AAAA record for each of a load balancer's nodes, and returns those addresses.
+func (l ipv6Lab) nodesOf(t *testing.T, name string, count int) (nodes []netip.Addr) {
+	t.Helper()
+	testkit.Wait(t, deadline, fmt.Sprint(count, " AAAA records of ", name), func() bool {
 		nodes = nil
 		answer, err := dns.Exchange(new(dns.Msg).SetQuestion(name+".", dns.TypeAAAA), l.Spec.Nodes()[0].Address.String()+":5353")
 		for n := 0; err == nil && n < len(answer.Answer); n++ {
 			nodes = append(nodes, netip.MustParseAddr(dns.Field(answer.Answer[n], 1)))
 		}
-		return len(nodes) == 2
+		return len(nodes) == count
 	})
-	return arn, name, nodes
-}
-
-// targetGroup creates a target group for port 80 with one instance.
-func (l ipv6Lab) targetGroup(t *testing.T, addressType, instance string) string {
-	group := between(l.ask(t, "elasticloadbalancing:CreateTargetGroup", "Name", "web", "Protocol", "HTTP", "Port", "80", "VpcId", l.vpc,
-		"IpAddressType", addressType, "HealthCheckIntervalSeconds", "5"), "<TargetGroupArn>", "</TargetGroupArn>")
-	l.ask(t, "elasticloadbalancing:RegisterTargets", "TargetGroupArn", group, "Targets.member.1.Id", instance)
-	return group
+	return nodes
 }
 
 // awaitPage waits until each address serves a page to the outside.
@@ -170,7 +173,7 @@ func (l ipv6Lab) awaitPage(t *testing.T, want string, addresses []netip.Addr) {
 	}
 }
 
-// TestDualStackBalancer has an IPv6 client outside reach a guest without IPv6, through both nodes of a load balancer.
+// TestDualStackBalancer has an IPv6 client outside reach a guest without IPv6, through every node of each type of load balancer.
 func TestDualStackBalancer(t *testing.T) {
 	testkit.Long(t, testkit.GroupNetwork)
 	l := newIPv6Lab(t)
@@ -179,8 +182,11 @@ func TestDualStackBalancer(t *testing.T) {
 	l.ami = strings.TrimSpace(ami)
 	l.allow(t, "80", "Groups.1.GroupId", l.group)
 	id := l.launch(t, l.group, "")
-	arn, _, nodes := l.balance(t, l.targetGroup(t, "ipv4", id))
+	arn, name := l.balance(t, "HTTP", "ipv4", id)
+	_, network := l.balance(t, "TCP", "ipv4", id) // its group preserves client addresses, which it cannot do for IPv6 clients
+	nodes := l.nodesOf(t, name, 2)
 	l.awaitPage(t, id, nodes)
+	l.awaitPage(t, id, l.nodesOf(t, network, 1))
 
 	deny := func(value string) {
 		l.ask(t, "elasticloadbalancing:ModifyLoadBalancerAttributes", "LoadBalancerArn", arn,
@@ -199,8 +205,7 @@ func TestDualStackBalancer(t *testing.T) {
 	l.ask(t, "elasticloadbalancing:SetIpAddressType", "LoadBalancerArn", arn, "IpAddressType", "ipv4")
 	refused("without IPv6")
 	l.ask(t, "elasticloadbalancing:SetIpAddressType", "LoadBalancerArn", arn, "IpAddressType", "dualstack")
-	_, _, nodes = l.balance(t, between(l.ask(t, "elasticloadbalancing:DescribeTargetGroups"), "<TargetGroupArn>", "</TargetGroupArn>"))
-	l.awaitPage(t, id, nodes)
+	l.awaitPage(t, id, l.nodesOf(t, name, 2))
 }
 
 // debianServices is user data that starts a shell, an echo service, and a web server that shows X-Forwarded-For.
@@ -285,9 +290,11 @@ func (l ipv6Lab) launchDebian(t *testing.T) (a, b *debianGuest) {
 		t.Cleanup(func() { g.shell.Close() })
 		g.output = bufio.NewReader(g.shell)
 	}
-	if host := l.onlyOn(t, a.id); host == l.onlyOn(t, b.id) {
-		l.migrate(t, b.id, l.other(host))
+	other := l.other(l.onlyOn(t, a.id))
+	if l.onlyOn(t, b.id) != other {
+		l.migrate(t, b.id, other)
 	}
+	testkit.Wait(t, deadline, "the guests to be on different hosts", func() bool { return l.onlyOn(t, b.id) == other })
 	return a, b
 }
 
@@ -314,8 +321,8 @@ func TestDebianGuestWithIPv6(t *testing.T) {
 
 	alive := l.connect(t, a, b)
 	alive("at first")
-	_, name, nodes := l.balance(t, l.targetGroup(t, "ipv6", b.id))
-	l.awaitPage(t, outside6, nodes)
+	_, name := l.balance(t, "HTTP", "ipv6", b.id)
+	l.awaitPage(t, outside6, l.nodesOf(t, name, 2))
 	a.expect(t, "curl -6 -sS -m 60 http://"+name, a.ipv6)
 
 	home := l.onlyOn(t, a.id)
