@@ -76,6 +76,7 @@ func TestManagedPoliciesLimitResources(t *testing.T) {
 		{"CloudWatchAgentServerPolicy", "ssm:GetParameter", parameter + "AmazonCloudWatch-linux", "", true},
 		{"CloudWatchAgentServerPolicy", "ssm:GetParameter", parameter + "password", "", false},
 		{"CloudWatchAgentServerPolicy", "ssm:PutParameter", parameter + "AmazonCloudWatch-linux", "", false},
+		{"ReadOnlyAccess", "route53:ListResourceRecordSets", "arn:aws:route53:::hostedzone/Z1", "", true},
 		{"IAMUserChangePassword", "iam:ChangePassword", myARN + "user/amy", "", true},
 		{"IAMUserChangePassword", "iam:ChangePassword", myARN + "user/bob", "", false},
 		{csi, "ec2:AttachVolume", volume, "", true},
