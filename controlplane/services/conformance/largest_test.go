@@ -49,6 +49,7 @@ func TestTheLargestOfEverything(t *testing.T) {
 					step.then(t, c.leader)
 				}
 			}
+			c.largestBatches(t)
 			before := c.digests(t)
 			c.restart(t)
 			for i, after := range c.digests(t) {
