@@ -18,7 +18,7 @@ type Records func(zoneID, name string) (sets []*agentpb.RecordSet, exists bool)
 // be the end of a CNAME chain.
 func (h *handler) resolve(r, m *dns.Msg, asker string) {
 	q, vpc := r.Question[0], h.zones.currentVPC()
-	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype) })
+	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype, asker) })
 	switch chain := m.Answer; {
 	case outside == "":
 	case len(chain) == 0:
@@ -33,7 +33,7 @@ func (h *handler) resolve(r, m *dns.Msg, asker string) {
 
 // lookup answers for one name. A private zone can replace one of the VPC's own names, but only with records of that very
 // name: a zone such as "internal" must not hide the instances.
-func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16) (zone.Result, bool) {
+func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker string) (zone.Result, bool) {
 	name := dns.CanonicalName(asked)
 	own, isOwn := h.lookupOwn(vpc, asked, qtype)
 	hosted, found := zone.Choose(vpc.GetZones(), name, func(z *agentpb.HostedZone) (string, bool) { return z.Name, z.Private })
@@ -52,7 +52,8 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16) (zone.Res
 		return zone.Result{}, false // only the servers know it
 	}
 	node := func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) }
-	result := zone.Zone{Name: hosted.Name, Node: node}.Lookup(asked, qtype)
+	upstream := func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) }
+	result := zone.Zone{Name: hosted.Name, Node: node, Region: vpc.GetRegion(), Upstream: upstream}.Lookup(asked, qtype)
 	return result, !result.Referral // a guest's stub resolver cannot follow a referral
 }
 

@@ -85,7 +85,7 @@ func New(cfg Config) *Server {
 		cfg.Answered = func(string, bool) {}
 	}
 	if cfg.ResolvConf == "" {
-		cfg.ResolvConf = "/etc/resolv.conf"
+		cfg.ResolvConf = systemResolvConf
 	}
 	return &Server{cfg: cfg, upstream: newUpstream(cfg.Resolvers, cfg.ResolvConf)}
 }

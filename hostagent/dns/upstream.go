@@ -19,6 +19,8 @@ const (
 	askTries   = 2
 )
 
+const systemResolvConf = "/etc/resolv.conf"
+
 var errNoResolver = errors.New("the host has no upstream DNS resolver")
 
 // upstream are the host's own resolvers. Its sockets are made by the calling

@@ -11,11 +11,14 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/hostagent/dns"
 )
 
 // serveNames answers on --listen-dns until ctx ends.
 func (s *serverProcess) serveNames(ctx context.Context) error {
-	server := &nameserver.Server{DB: s.bus, Regions: s.cfg.regionNames(), NameServers: s.cfg.NameServers}
+	server := &nameserver.Server{
+		DB: s.bus, Regions: s.cfg.regionNames(), NameServers: s.cfg.NameServers, Upstream: dns.AliasResolver(ctx, s.cfg.Resolvers),
+	}
 	s.admin.HandleFunc("GET "+PathNameChecks, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, nameChecks(r.Context(), s.cfg, server)) })
 	if s.cfg.ListenDNS == "" {
 		return nil

@@ -25,6 +25,10 @@ type Zone struct {
 	Name string
 	// Node returns the record sets of a name. A name also exists if only names below it have records.
 	Node func(name string) (sets []*Set, exists bool)
+	// Region is where the client is, for latency and geoproximity sets.
+	Region string
+	// Upstream resolves the targets of aliases to names outside the cloud. If it is nil, such an alias acts as a CNAME record.
+	Upstream Resolver
 }
 
 // Result is what a zone says about one name.
@@ -67,7 +71,7 @@ func (z Zone) Lookup(asked string, qtype uint16) Result {
 		encloser = at
 	}
 	out := z.answer(asked, qtype, sets)
-	if len(out.Answer) == 0 {
+	if len(out.Answer) == 0 && out.Rcode == dns.RcodeSuccess {
 		out.Ns = negative(apex)
 	}
 	return out
@@ -78,7 +82,11 @@ func (z Zone) answer(asked string, qtype uint16, sets []*Set) (out Result) {
 	if qtype == dns.TypeANY && len(sets) > 0 { // one type is enough (RFC 8482), and limits amplification
 		qtype = uint16(sets[0].Type)
 	}
-	if out.Answer = z.records(asked, ofType(sets, qtype)); len(out.Answer) > 0 {
+	chosen := z.route(ofType(sets, qtype))
+	if len(chosen) == 1 && chosen[0].OutsideAlias != "" {
+		return z.resolveOutside(asked, chosen[0])
+	}
+	if out.Answer = recordsOf(asked, chosen); len(out.Answer) > 0 {
 		out.Extra = z.glue(out.Answer)
 		return out
 	}

@@ -23,7 +23,9 @@ func (a *assigner) addZones(item *agentpb.Item) (needs []string) {
 		return nil
 	}
 	out.CloudDomains = store.CloudDomain(a.r).All()
-	for _, z := range nameserver.ZonesOf(a.r, store.VPCs.Get(a.r, out.Id)) {
+	vpc := store.VPCs.Get(a.r, out.Id)
+	for _, z := range nameserver.ZonesOf(a.r, vpc) {
+		out.Region = vpc.Region
 		out.Zones = append(out.Zones, &agentpb.HostedZone{Id: z.ID, Name: z.Name, Private: z.Private})
 		needs = append(needs, zonePrefix+z.ID)
 	}

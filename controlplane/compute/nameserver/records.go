@@ -25,6 +25,9 @@ const addressTTL = 60
 var policies = map[string]agentpb.RecordSet_Policy{
 	model.RoutingWeighted:                           agentpb.RecordSet_WEIGHTED,
 	model.RoutingMultivalue:                         agentpb.RecordSet_MULTIVALUE,
+	model.RoutingLatency:                            agentpb.RecordSet_NEAREST,
+	model.RoutingGeoproximity:                       agentpb.RecordSet_NEAREST,
+	model.RoutingGeolocation:                        agentpb.RecordSet_LOCATION,
 	model.RoutingFailover + model.FailoverPrimary:   agentpb.RecordSet_PRIMARY,
 	model.RoutingFailover + model.FailoverSecondary: agentpb.RecordSet_SECONDARY,
 }
@@ -35,6 +38,10 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 		Zone: row.Zone, Name: row.Name, Type: uint32(dns.StringToType[row.Type]), Ttl: uint32(row.TTL),
 		Policy: policies[row.Policy+row.Failover], SetIdentifier: row.SetIdentifier, Weight: uint32(row.Weight),
 		Unhealthy: row.HealthCheck != "" && !Healthy(r, row.HealthCheck),
+		Region:    cmp.Or(row.Location.Region, row.Location.LocalZoneGroup), Bias: int32(row.Location.Bias),
+	}
+	if row.Location.Country == model.AnyCountry {
+		set.Policy = agentpb.RecordSet_DEFAULT_LOCATION
 	}
 	switch row.Alias.Zone {
 	case "":
@@ -53,8 +60,10 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 		if row.Alias.EvaluateHealth && (len(set.Data) == 0 || !balancerHealthy(r, b)) {
 			set.Unhealthy = true
 		}
-	default:
+	case row.Zone:
 		set.Alias, set.EvaluateAlias = row.Alias.Target(), row.Alias.EvaluateHealth
+	default:
+		set.OutsideAlias = row.Alias.Target()
 	}
 	return set
 }

@@ -27,7 +27,9 @@ func Addresses(r store.Reader, v *model.VPC, name string, qtype uint16) (address
 		if !found {
 			return zone.Result{}, false
 		}
-		result := Open(r, z).Lookup(name, qtype)
+		hosted := Open(r, z)
+		hosted.Region = v.Region
+		result := hosted.Lookup(name, qtype)
 		return result, !result.Referral
 	})
 	for _, rr := range m.Answer {

@@ -31,10 +31,12 @@ const (
 // other names, and zone transfers.
 type Server struct {
 	DB store.DB
-	// Regions are the cloud's regions.
+	// Regions are the cloud's regions. Routing policies take every client to be in the first one.
 	Regions []string
 	// NameServers are the host names of the servers, for the NS records of the operator's domain.
 	NameServers []string
+	// Upstream resolves the targets of aliases to names outside the cloud.
+	Upstream zone.Resolver
 
 	mu      sync.Mutex
 	edition store.Edition // of the record sets that nodes was read from
@@ -138,6 +140,10 @@ func (s *Server) Answer(r *dns.Msg) *dns.Msg {
 // the name of a CNAME's outside target, and a forwarder such as dnsmasq would pass that zone's records on to its clients.
 func (s *Server) follow(q dns.Question, m *dns.Msg) (unknown string) {
 	v := s.DB.Stale()
+	var region string
+	if len(s.Regions) > 0 {
+		region = s.Regions[0]
+	}
 	var previous *model.HostedZone
 	return zone.Follow(q, m, func(name string) (zone.Result, bool) {
 		z := answeringZone(v, dns.CanonicalName(name), q.Qtype)
@@ -148,7 +154,7 @@ func (s *Server) follow(q dns.Question, m *dns.Msg) (unknown string) {
 			return zone.Result{}, false
 		}
 		previous = z
-		return zone.Zone{Name: z.Name, Node: func(name string) ([]*zone.Set, bool) {
+		return zone.Zone{Name: z.Name, Region: region, Upstream: s.Upstream, Node: func(name string) ([]*zone.Set, bool) {
 			n := s.node(v, z, name)
 			return n.sets, n.exists
 		}}.Lookup(name, q.Qtype), true

@@ -234,6 +234,10 @@ func (b *batch) conflict(set *model.RecordSet) string {
 			return fmt.Sprintf("RRSet with DNS name %s, type %s cannot be created because a %s set exists with the same name and type.",
 				name, set.Type, cmp.Or(other.Policy, "non-"+set.Policy))
 		}
+		if other.ID != set.ID && samePlace(set, other) {
+			return fmt.Sprintf("RRSet with DNS name %s, type %s cannot be created because a %s set exists "+
+				"with the same name, type and location.", name, set.Type, set.Policy)
+		}
 		if other.ID != set.ID && set.Failover != "" && other.Failover == set.Failover {
 			return fmt.Sprintf("RRSet with DNS name %s, type %s cannot be created because another %s failover set exists "+
 				"with the same name and type.", name, set.Type, set.Failover)
@@ -251,7 +255,11 @@ func (b *batch) brokenAlias(set *model.RecordSet) string {
 	switch own := set.Alias.Zone == b.zone.ID; {
 	case !set.IsAlias():
 	case !own && set.Type != "A" && set.Type != "AAAA":
-		return aliasProblem(set, "a load balancer has only A and AAAA records")
+		return aliasProblem(set, "only A and AAAA records can be aliases to a name in another zone")
+	case set.IsOutsideAlias():
+		if why := b.notOutside(set.Alias); why != "" {
+			return aliasProblem(set, why)
+		}
 	case own && !model.NameWithin(set.Alias.Name, b.zone.Name):
 		return aliasProblem(set, "the alias target name does not lie within the target zone")
 	case !hasTarget(b.c, b.zone, set):
@@ -262,8 +270,27 @@ func (b *batch) brokenAlias(set *model.RecordSet) string {
 	return ""
 }
 
-// hasTarget reports whether an alias leads to a record set, or to a load balancer of the zone's account.
+// notOutside says why an alias with an unknown zone ID is a mistake. It does not reveal other accounts' zones and load balancers.
+func (b *batch) notOutside(alias model.RecordAlias) string {
+	other := store.HostedZones.Get(b.c, alias.Zone)
+	balancer := nameserver.Balancer(b.c, strings.TrimPrefix(alias.Name, "dualstack."))
+	switch {
+	case other != nil && other.Account == b.zone.Account:
+		return "an alias cannot lead to another of your hosted zones. Use a CNAME record"
+	case balancer != nil && balancer.Account == b.zone.Account:
+		return "that load balancer is in the zone " + model.BalancerHostedZone
+	case model.NameWithin(alias.Name, b.zone.Name):
+		return "that name is in the zone " + b.zone.ID
+	}
+	return ""
+}
+
+// hasTarget reports whether an alias leads to a record set, or to a load balancer of the zone's account. A name outside the
+// cloud is not checked.
 func hasTarget(r store.Reader, z *model.HostedZone, set *model.RecordSet) bool {
+	if set.IsOutsideAlias() {
+		return true
+	}
 	if set.Alias.Zone == z.ID {
 		return len(setsOf(r, z.ID, set.Alias.Name, set.Type)) > 0
 	}

@@ -3,12 +3,14 @@ package route53
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// findings lists the zones and record sets that refer to something which was deleted.
+// findings lists the zones and record sets that refer to something which was deleted, or that cannot answer.
 func findings(_ context.Context, tx *store.Tx) (all []kit.Finding) {
 	for z := range store.HostedZones.List(tx) {
 		add := func(format string, args ...any) {
@@ -21,6 +23,9 @@ func findings(_ context.Context, tx *store.Tx) (all []kit.Finding) {
 		for set := range store.RecordSets.By(tx, "zone", z.ID) {
 			if set.IsAlias() && !hasTarget(tx, z, set) {
 				add("the %s is an alias to %s, which no longer exists. Change or delete the record.", describe(set), showName(set.Alias.Name))
+			}
+			if set.Policy == model.RoutingGeolocation && !slices.ContainsFunc(setsOf(tx, z.ID, set.Name, set.Type), isDefaultLocation) {
+				add("the %s never answers, because clients' locations are unknown. Add a record with the CountryCode *.", describe(set))
 			}
 			if set.HealthCheck != "" && store.DNSHealthChecks.Get(tx, set.HealthCheck) == nil {
 				add("the %s always counts as healthy, because its health check was deleted. Choose another check.", describe(set))

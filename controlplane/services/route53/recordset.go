@@ -3,6 +3,7 @@ package route53
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,6 +23,8 @@ const (
 	maxSetBytes = 60_000
 )
 
+var zoneIDPattern = regexp.MustCompile(`^[0-9A-Za-z]+$`)
+
 func (a *API) registerRecords(r *kit.Registry) {
 	wire.Handle(r, writes("ChangeResourceRecordSets", kindZone), a.changeRecordSets)
 	wire.Handle(r, reads("ListResourceRecordSets", kindZone), listRecordSets)
@@ -32,13 +35,15 @@ func (a *API) registerRecords(r *kit.Registry) {
 func checkShape(change *route53.Change) error {
 	in := change.ResourceRecordSet
 	policies := 0
-	for _, given := range []bool{in.Weight != nil, in.Failover != nil, ptr.Val(in.MultiValueAnswer)} {
+	for _, given := range []bool{
+		in.Weight != nil, in.Region != nil, in.Failover != nil, in.GeoLocation != nil, ptr.Val(in.MultiValueAnswer), in.GeoProximityLocation != nil,
+	} {
 		if given {
 			policies++
 		}
 	}
 	const data = "Expected exactly one of [AliasTarget, all of [TTL, and ResourceRecords]], but found "
-	const policy = "Expected exactly one of [Weight, Failover, MultiValueAnswer], but found "
+	const policy = "Expected exactly one of [Weight, Region, Failover, GeoLocation, MultiValueAnswer, GeoProximityLocation], but found "
 	var fault string
 	switch {
 	case in.AliasTarget != nil && (in.TTL != nil || in.ResourceRecords != nil):
@@ -80,6 +85,9 @@ func fromRecordSet(z *model.HostedZone, in *route53.ResourceRecordSet) (set *mod
 	case ptr.Val(in.MultiValueAnswer):
 		set.Policy = model.RoutingMultivalue
 	}
+	if problem := readLocation(set, in); problem != "" {
+		return nil, describe(set) + " " + problem
+	}
 	alias := in.AliasTarget
 	if alias == nil {
 		return set, readValues(set, in.ResourceRecords)
@@ -88,9 +96,8 @@ func fromRecordSet(z *model.HostedZone, in *route53.ResourceRecordSet) (set *mod
 	if set.Alias.Name, err = parseName(*alias.DNSName); err != nil {
 		return nil, fatal(err, *alias.DNSName)
 	}
-	if set.Alias.Zone != z.ID && set.Alias.Zone != model.BalancerHostedZone {
-		return nil, aliasProblem(set, "that zone was not found. An alias can target a record of its own zone, or a load balancer in the zone "+
-			model.BalancerHostedZone)
+	if !zoneIDPattern.MatchString(set.Alias.Zone) {
+		return nil, aliasProblem(set, "that is not the ID of a hosted zone")
 	}
 	return set, ""
 }
@@ -124,7 +131,7 @@ func sameSet(x, y *model.RecordSet) bool {
 		return !slices.ContainsFunc(y.Values, func(v string) bool { return sameValue(y.Type, v, value) })
 	}
 	return x.TTL == y.TTL && x.Alias == y.Alias && x.Policy == y.Policy && x.Weight == y.Weight && x.Failover == y.Failover &&
-		x.HealthCheck == y.HealthCheck && len(x.Values) == len(y.Values) && !slices.ContainsFunc(x.Values, missing)
+		x.Location == y.Location && x.HealthCheck == y.HealthCheck && len(x.Values) == len(y.Values) && !slices.ContainsFunc(x.Values, missing)
 }
 
 func toRecordSet(set *model.RecordSet) *route53.ResourceRecordSet {
@@ -135,6 +142,7 @@ func toRecordSet(set *model.RecordSet) *route53.ResourceRecordSet {
 	if set.Policy == model.RoutingWeighted {
 		out.Weight = new(int64(set.Weight))
 	}
+	addLocation(out, set)
 	if set.IsAlias() {
 		out.AliasTarget = &route53.AliasTarget{
 			HostedZoneId: &set.Alias.Zone, DNSName: new(showName(set.Alias.Name)), EvaluateTargetHealth: &set.Alias.EvaluateHealth,

@@ -76,6 +76,7 @@ func TestRefusedBatches(t *testing.T) {
 	const ip, secondary = "198.51.100.1", `"Failover":"SECONDARY","SetIdentifier":`
 	c.Do(changeSets, all(set("CREATE a.example.org A", ip), set("CREATE c.example.org CNAME", "a.example.org"),
 		alias("CREATE b.example.org A", "$zone", "a.example.org"), set(`CREATE f.example.org A `+secondary+`"1"`, ip)))
+	second := public(c, "example.net")
 	before := c.DB.Stale().Version()
 	for want, changes := range map[string]string{
 		"[name='a.example.org.', type='A'] but it already exists": set("CREATE A.example.org. A", ip),
@@ -99,7 +100,9 @@ func TestRefusedBatches(t *testing.T) {
 		"exactly one value":                                       set(`CREATE m.example.org A "MultiValueAnswer":true,"SetIdentifier":"1"`, ip, "10.0.0.1"),
 		"that target was not found":                               alias("CREATE x.example.org AAAA", "$zone", "a.example.org"),
 		"does not lie within the target zone":                     alias("CREATE x.example.org A", "$zone", "a.example.net"),
-		"that zone was not found":                                 alias("CREATE x.example.org A", "Z2FDTNDATAQYW2", "d1.cloudfront.net"),
+		"not the ID of a hosted zone":                             alias("CREATE x.example.org A", "", "cdn.example.net"),
+		"that name is in the zone":                                alias("CREATE x.example.org A", "ZELSEWHERE", "a.example.org"),
+		"another of your hosted zones":                            alias("CREATE x.example.org A", second, "example.net"),
 		"loop of aliases":                                         alias("UPSERT a.example.org A", "$zone", "b.example.org"),
 		"RDATA character limit":                                   set("UPSERT x.example.org TXT", strings.Fields(strings.Repeat(strings.Repeat("x", 4000)+" ", 5))...),
 		"Number of records limit":                                 set("UPSERT x.example.org A", strings.Fields(strings.Repeat(ip+" ", 501))...),
@@ -112,7 +115,7 @@ func TestRefusedBatches(t *testing.T) {
 	c.Refused("InvalidInput: found none", changeSets, changeOf("CREATE x.example.org A", `"TTL":60`))
 	c.Refused("InvalidInput: Missing field 'SetIdentifier'", changeSets, set(`CREATE x.example.org A "Weight":1`, ip))
 	c.Refused("InvalidInput: found none", changeSets, set(`CREATE x.example.org A "SetIdentifier":"1"`, ip))
-	c.Refused("Unsupported: Region", changeSets, set(`CREATE x.example.org A "SetIdentifier":"1","Region":"eu-west-1"`, ip))
+	c.Refused("Unsupported: TrafficPolicyInstanceId", changeSets, set(`CREATE x.example.org A "TrafficPolicyInstanceId":"1"`, ip))
 	c.Refused("NoSuchHealthCheck", changeSets, set(`CREATE x.example.org A "HealthCheckId":"x"`, ip))
 	c.Refused("HostedZoneNotEmpty", `DeleteHostedZone {"Id":"$zone"}`)
 	if c.DB.Stale().Version() != before {
@@ -133,6 +136,7 @@ func TestAliasToLoadBalancer(t *testing.T) {
 	zone, name := b.Get("LoadBalancers.0.CanonicalHostedZoneId"), "dualstack."+b.Get("LoadBalancers.0.DNSName")
 	c.Do(changeSets, alias("CREATE example.org A", zone, name))
 	c.Refused("InvalidChangeBatch: only A and AAAA", changeSets, alias("CREATE example.org TXT", zone, name))
+	c.Refused("InvalidChangeBatch: that load balancer is in the zone", changeSets, alias("CREATE x.example.org A", "ZELSEWHERE", name))
 
 	other := c.Root(servicetest.Operator, region)
 	other.Refused("InvalidChangeBatch: that target was not found", strings.Replace(changeSets, "$zone", public(other, "example.net"), 1),

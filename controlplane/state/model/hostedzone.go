@@ -54,19 +54,36 @@ type RecordSet struct {
 	Written []string
 	Alias   RecordAlias
 
-	Policy        string // RoutingWeighted, RoutingFailover, RoutingMultivalue, or empty for a simple set
+	Policy        string // one of the constants Routing..., or empty for a simple set
 	SetIdentifier string // empty for a simple set
 	Weight        int    // 0 to 255
 	Failover      string // FailoverPrimary or FailoverSecondary
+	Location      RecordLocation
 	// HealthCheck is the ID of a DNSHealthCheck of the zone's account. A check that no longer exists counts as healthy.
 	HealthCheck string
 }
 
+// RecordLocation is the place that a latency, geolocation or geoproximity set is for.
+type RecordLocation struct {
+	// Region is that of a latency set. A geoproximity set has a Region, a LocalZoneGroup or coordinates.
+	Region, LocalZoneGroup string
+	Latitude, Longitude    string // as the user wrote them
+	Bias                   int    // -99 to 99
+	// A geolocation set has a Continent or a Country. The default set has the country AnyCountry.
+	Continent, Country, Subdivision string
+}
+
+// AnyCountry marks the geolocation set for clients that match no other set.
+const AnyCountry = "*"
+
 // Routing policies, and the roles in a failover pair.
 const (
-	RoutingWeighted   = "weighted"
-	RoutingFailover   = "failover"
-	RoutingMultivalue = "multivalue"
+	RoutingWeighted     = "weighted"
+	RoutingFailover     = "failover"
+	RoutingMultivalue   = "multivalue"
+	RoutingLatency      = "latency"
+	RoutingGeolocation  = "geolocation"
+	RoutingGeoproximity = "geoproximity"
 
 	FailoverPrimary   = "PRIMARY"
 	FailoverSecondary = "SECONDARY"
@@ -75,7 +92,8 @@ const (
 // RecordAlias makes a record set answer with the records of the same type at another name. The target can be deleted
 // later, and aliases of one zone form no loop.
 type RecordAlias struct {
-	// Zone is the record set's own zone, or BalancerHostedZone. It is empty if the set is not an alias.
+	// Zone is the record set's own zone, BalancerHostedZone, or any other text for a name outside the cloud. It is empty if
+	// the set is not an alias.
 	Zone string
 	// Name is the target as the user wrote it, but canonical. Target is the name to look up.
 	Name           string
@@ -95,6 +113,11 @@ func (a RecordAlias) Target() string {
 
 // IsAlias reports whether the set has an alias instead of values.
 func (r *RecordSet) IsAlias() bool { return r.Alias.Zone != "" }
+
+// IsOutsideAlias reports whether the set is an alias to a name that the upstream resolvers answer for.
+func (r *RecordSet) IsOutsideAlias() bool {
+	return r.IsAlias() && r.Alias.Zone != r.Zone && r.Alias.Zone != BalancerHostedZone
+}
 
 // RecordSetID returns the key of a record set. Keys sort as ListResourceRecordSets does, and begin with the zone's ID.
 func RecordSetID(zone, name, recordType, setIdentifier string) string {

@@ -67,7 +67,8 @@ assert r53.test_dns_answer(HostedZoneId=zone, RecordName="www.example.org", Reco
 said = refused("InvalidChangeBatch", 400, r53.change_resource_record_sets, HostedZoneId=zone, ChangeBatch=batch("CREATE", in_order[:1]))
 assert said == "[Tried to create resource record set [name='example.org.', type='TXT'] but it already exists]", said
 geo = record("geo.example.org", "A", "198.51.100.1", SetIdentifier="eu", GeoLocation={"ContinentCode": "EU"})
-assert "GeoLocation is not supported" in refused("InvalidInput", 400, r53.change_resource_record_sets, HostedZoneId=zone, ChangeBatch=batch("CREATE", [geo]))
+r53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=batch("CREATE", [geo]))
+r53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=batch("DELETE", [geo]))
 assert "ListTrafficPolicies" in refused("UnsupportedOperation", 400, r53.list_traffic_policies)
 
 for kind, name in [("hostedzone", zone.split("/")[-1]), ("healthcheck", check)]:

@@ -164,6 +164,25 @@ func (v *ChangeTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.No
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *Coordinates) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Latitude":
+			v.Latitude = d.Text(k)
+			d.Length(k, v.Latitude, 1, 6)
+		case "Longitude":
+			v.Longitude = d.Text(k)
+			d.Length(k, v.Longitude, 1, 7)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Latitude != nil, n, "Latitude")
+	d.Require(v.Longitude != nil, n, "Longitude")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *CreateHealthCheckRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -336,6 +355,50 @@ func (v *DisassociateVPCFromHostedZoneRequest) DecodeQuery(d *query.Decoder, n *
 	}
 	d.Require(v.HostedZoneId != nil, n, "Id")
 	d.Require(v.VPC != nil, n, "VPC")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GeoLocation) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ContinentCode":
+			v.ContinentCode = d.Text(k)
+			d.Length(k, v.ContinentCode, 2, 2)
+		case "CountryCode":
+			v.CountryCode = d.Text(k)
+			d.Length(k, v.CountryCode, 1, 2)
+		case "SubdivisionCode":
+			v.SubdivisionCode = d.Text(k)
+			d.Length(k, v.SubdivisionCode, 1, 3)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GeoProximityLocation) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AWSRegion":
+			v.AWSRegion = d.Text(k)
+			d.Length(k, v.AWSRegion, 1, 64)
+		case "LocalZoneGroup":
+			v.LocalZoneGroup = d.Text(k)
+			d.Length(k, v.LocalZoneGroup, 1, 64)
+		case "Coordinates":
+			if e := new(Coordinates); d.Given(e, k) {
+				v.Coordinates = e
+			}
+		case "Bias":
+			v.Bias = d.Int(k, 32)
+			d.InRange(k, v.Bias, -99, 99)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -834,9 +897,12 @@ func (v *ResourceRecordSet) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Weight = d.Int(k, 64)
 			d.InRange(k, v.Weight, 0, 255)
 		case "Region":
-			d.Refuse(k)
+			v.Region = d.Text(k)
+			d.Length(k, v.Region, 1, 64)
 		case "GeoLocation":
-			d.Refuse(k, "false", "0")
+			if e := new(GeoLocation); d.Given(e, k) {
+				v.GeoLocation = e
+			}
 		case "Failover":
 			v.Failover = d.Enum(k, valuesResourceRecordSetFailover)
 		case "MultiValueAnswer":
@@ -864,7 +930,9 @@ func (v *ResourceRecordSet) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CidrRoutingConfig":
 			d.Refuse(k, "false", "0")
 		case "GeoProximityLocation":
-			d.Refuse(k, "false", "0")
+			if e := new(GeoProximityLocation); d.Given(e, k) {
+				v.GeoProximityLocation = e
+			}
 		default:
 			d.Unknown(k)
 		}
