@@ -176,11 +176,14 @@ func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
 type RecordSet_Policy int32
 
 const (
-	RecordSet_SIMPLE     RecordSet_Policy = 0
-	RecordSet_WEIGHTED   RecordSet_Policy = 1
-	RecordSet_PRIMARY    RecordSet_Policy = 2
-	RecordSet_SECONDARY  RecordSet_Policy = 3
-	RecordSet_MULTIVALUE RecordSet_Policy = 4
+	RecordSet_SIMPLE           RecordSet_Policy = 0
+	RecordSet_WEIGHTED         RecordSet_Policy = 1
+	RecordSet_PRIMARY          RecordSet_Policy = 2
+	RecordSet_SECONDARY        RecordSet_Policy = 3
+	RecordSet_MULTIVALUE       RecordSet_Policy = 4
+	RecordSet_NEAREST          RecordSet_Policy = 5 // latency and geoproximity: by region, and then by bias
+	RecordSet_LOCATION         RecordSet_Policy = 6 // geolocation, for a continent or a country
+	RecordSet_DEFAULT_LOCATION RecordSet_Policy = 7 // geolocation, for all other clients
 )
 
 // Enum value maps for RecordSet_Policy.
@@ -191,13 +194,19 @@ var (
 		2: "PRIMARY",
 		3: "SECONDARY",
 		4: "MULTIVALUE",
+		5: "NEAREST",
+		6: "LOCATION",
+		7: "DEFAULT_LOCATION",
 	}
 	RecordSet_Policy_value = map[string]int32{
-		"SIMPLE":     0,
-		"WEIGHTED":   1,
-		"PRIMARY":    2,
-		"SECONDARY":  3,
-		"MULTIVALUE": 4,
+		"SIMPLE":           0,
+		"WEIGHTED":         1,
+		"PRIMARY":          2,
+		"SECONDARY":        3,
+		"MULTIVALUE":       4,
+		"NEAREST":          5,
+		"LOCATION":         6,
+		"DEFAULT_LOCATION": 7,
 	}
 )
 
@@ -5731,6 +5740,7 @@ type VPC struct {
 	PublicDomain    string                 `protobuf:"bytes,31,opt,name=public_domain,json=publicDomain,proto3" json:"public_domain,omitempty"` // of public names, such as eu-central-1.compute.amazonaws.com
 	// zones are those that its resolver answers from. Only hosts with the feature "hosted-zones" get their RecordSets.
 	Zones        []*HostedZone `protobuf:"bytes,1040,rep,name=zones,proto3" json:"zones,omitempty"`
+	Region       string        `protobuf:"bytes,1130,opt,name=region,proto3" json:"region,omitempty"`                                 // for the routing policies of zones; empty if it has none
 	CloudDomains []string      `protobuf:"bytes,1041,rep,name=cloud_domains,json=cloudDomains,proto3" json:"cloud_domains,omitempty"` // names in these domains resolve as those in amazonaws.com do
 	// Everything about IPv6 is in separate fields, here and in other messages, which agents without the feature ipv6
 	// ignore. A VPC without ipv6_cidrs has no ipv6_routes, ipv6_entries or ipv6_rules.
@@ -5868,6 +5878,13 @@ func (x *VPC) GetZones() []*HostedZone {
 		return x.Zones
 	}
 	return nil
+}
+
+func (x *VPC) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
 }
 
 func (x *VPC) GetCloudDomains() []string {
@@ -6187,6 +6204,9 @@ type RecordSet struct {
 	Unhealthy     bool                   `protobuf:"varint,9,opt,name=unhealthy,proto3" json:"unhealthy,omitempty"`
 	Alias         string                 `protobuf:"bytes,10,opt,name=alias,proto3" json:"alias,omitempty"`                                       // a name in the same zone whose records of this type are the answer
 	EvaluateAlias bool                   `protobuf:"varint,11,opt,name=evaluate_alias,json=evaluateAlias,proto3" json:"evaluate_alias,omitempty"` // the set is also unhealthy if all sets of the alias are
+	Region        string                 `protobuf:"bytes,1130,opt,name=region,proto3" json:"region,omitempty"`
+	Bias          int32                  `protobuf:"varint,1131,opt,name=bias,proto3" json:"bias,omitempty"`
+	OutsideAlias  string                 `protobuf:"bytes,1132,opt,name=outside_alias,json=outsideAlias,proto3" json:"outside_alias,omitempty"` // a name whose records of this type, from the upstream resolvers, are the answer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6296,6 +6316,27 @@ func (x *RecordSet) GetEvaluateAlias() bool {
 		return x.EvaluateAlias
 	}
 	return false
+}
+
+func (x *RecordSet) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *RecordSet) GetBias() int32 {
+	if x != nil {
+		return x.Bias
+	}
+	return 0
+}
+
+func (x *RecordSet) GetOutsideAlias() string {
+	if x != nil {
+		return x.OutsideAlias
+	}
+	return ""
 }
 
 type PrefixList struct {
@@ -14177,7 +14218,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x11\n" +
 	"\x03key\x18\xa3\x02 \x01(\fR\x03key\x12\x19\n" +
 	"\adeleted\x18\xa4\x02 \x03(\tR\adeleted\x12\x15\n" +
-	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xad\x05\n" +
+	"\x05heirs\x18\xa5\x02 \x03(\tR\x05heirs\"\xc6\x05\n" +
 	"\x03VPC\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05cidrs\x18\x02 \x03(\tR\x05cidrs\x12/\n" +
@@ -14195,7 +14236,8 @@ const file_agent_proto_rawDesc = "" +
 	"forwarders\x12.\n" +
 	"\x04dhcp\x18\x1e \x01(\v2\x1a.mica.agent.v1.DHCPOptionsR\x04dhcp\x12#\n" +
 	"\rpublic_domain\x18\x1f \x01(\tR\fpublicDomain\x120\n" +
-	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12$\n" +
+	"\x05zones\x18\x90\b \x03(\v2\x19.mica.agent.v1.HostedZoneR\x05zones\x12\x17\n" +
+	"\x06region\x18\xea\b \x01(\tR\x06region\x12$\n" +
 	"\rcloud_domains\x18\x91\b \x03(\tR\fcloudDomains\x12\x1e\n" +
 	"\n" +
 	"ipv6_cidrs\x18\xe8\a \x03(\tR\tipv6Cidrs\x12B\n" +
@@ -14222,7 +14264,7 @@ const file_agent_proto_rawDesc = "" +
 	"HostedZone\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
-	"\aprivate\x18\x03 \x01(\bR\aprivate\"\x90\x03\n" +
+	"\aprivate\x18\x03 \x01(\bR\aprivate\"\x95\x04\n" +
 	"\tRecordSet\x12\x12\n" +
 	"\x04zone\x18\x01 \x01(\tR\x04zone\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -14235,7 +14277,10 @@ const file_agent_proto_rawDesc = "" +
 	"\tunhealthy\x18\t \x01(\bR\tunhealthy\x12\x14\n" +
 	"\x05alias\x18\n" +
 	" \x01(\tR\x05alias\x12%\n" +
-	"\x0eevaluate_alias\x18\v \x01(\bR\revaluateAlias\"N\n" +
+	"\x0eevaluate_alias\x18\v \x01(\bR\revaluateAlias\x12\x17\n" +
+	"\x06region\x18\xea\b \x01(\tR\x06region\x12\x13\n" +
+	"\x04bias\x18\xeb\b \x01(\x05R\x04bias\x12$\n" +
+	"\routside_alias\x18\xec\b \x01(\tR\foutsideAlias\"\x7f\n" +
 	"\x06Policy\x12\n" +
 	"\n" +
 	"\x06SIMPLE\x10\x00\x12\f\n" +
@@ -14243,7 +14288,10 @@ const file_agent_proto_rawDesc = "" +
 	"\aPRIMARY\x10\x02\x12\r\n" +
 	"\tSECONDARY\x10\x03\x12\x0e\n" +
 	"\n" +
-	"MULTIVALUE\x10\x04\"R\n" +
+	"MULTIVALUE\x10\x04\x12\v\n" +
+	"\aNEAREST\x10\x05\x12\f\n" +
+	"\bLOCATION\x10\x06\x12\x14\n" +
+	"\x10DEFAULT_LOCATION\x10\a\"R\n" +
 	"\n" +
 	"PrefixList\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
