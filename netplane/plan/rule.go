@@ -50,8 +50,11 @@ func (n *nsBuilder) qualified(r Rule, ingress bool) []string {
 
 // peerOfGroup is the peering with the VPC of a group, if that is not this one.
 func (v VPC) peerOfGroup(id string) (Peering, bool) {
+	if id == "" { // most rules name no group
+		return Peering{}, false
+	}
 	g := slices.IndexFunc(v.Groups, func(g Group) bool { return g.ID == id })
-	if id == "" || g < 0 || v.Groups[g].VPC == "" || v.Groups[g].VPC == v.ID {
+	if g < 0 || v.Groups[g].VPC == "" || v.Groups[g].VPC == v.ID {
 		return Peering{}, false
 	}
 	p := slices.IndexFunc(v.Peerings, func(p Peering) bool { return p.VPC == v.Groups[g].VPC })
