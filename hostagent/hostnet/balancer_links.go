@@ -18,3 +18,13 @@ func (r *reader) serviceLink(v *plan.VPC, node *agentpb.NATGateway) {
 		v.ServiceLinks = append(v.ServiceLinks, plan.ServiceLink{Endpoint: eni, Node: l.Node, Address: r.addr(eni, l.Address), Filtered: l.Filtered})
 	}
 }
+
+// omitForwarders removes the forwarders if the kernel would refuse their rules, and with them the whole VPC. Such a host lacks
+// the feature client-address, so no node sends it packets with a client's address.
+func (p *planner) omitForwarders(vpcs []plan.VPC) {
+	for i := range vpcs {
+		if len(vpcs[i].Forwarders) > 0 && p.returnsReplies != nil && !p.returnsReplies() {
+			vpcs[i].Forwarders = nil
+		}
+	}
+}

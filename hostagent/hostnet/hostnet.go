@@ -74,7 +74,7 @@ type Network struct {
 // New prepares the network of a real host. Nothing is changed before Run or Apply.
 func New(cfg Config) (*Network, error) {
 	n := &Network{cfg: cfg, kernel: cfg.Kernel, wake: make(chan struct{}, 1), services: map[string]*service{}, holders: holders{guests: guests{cfg.Set}}}
-	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6}
+	n.plans = planner{cfg: &n.cfg, checkIPv6: cfg.CheckIPv6, returnsReplies: kernel.ReturnsReplies}
 	n.speaker = newSpeaker(&n.cfg)
 	n.missed = metrics.Missed(cfg.Metrics)
 	counted := metrics.NewServices(cfg.Metrics)

@@ -15,6 +15,8 @@ type planner struct {
 	last situation
 	// checkIPv6 is Settings.CheckIPv6 on a real host, and otherwise nil.
 	checkIPv6 func() error
+	// returnsReplies is kernel.ReturnsReplies on a real host, and otherwise nil.
+	returnsReplies func() bool
 }
 
 // situation is what a plan is made of besides the set.
@@ -72,6 +74,7 @@ func (p *planner) plan(set *assigned.Set, s situation) (*planned, error) {
 		out.input.VPCs[i].LogFlows = len(logs[out.input.VPCs[i].ID]) > 0
 	}
 	out.input.NoIPv6 = p.lacksIPv6(out.input.VPCs)
+	p.omitForwarders(out.input.VPCs)
 	if p.cfg.NetworkRates {
 		bound(&out.input, set)
 	}
