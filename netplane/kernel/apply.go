@@ -151,7 +151,9 @@ func (k *Kernel) applyNATBox(ctx context.Context, b plan.NATBox) error {
 		if err := k.applyRelay(b); err != nil {
 			return err
 		}
-		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, k.state(b.Name).udp), nil)
+		s := k.state(b.Name)
+		s.keepsNAT = b.Relays
+		_, err := k.applyTables(ctx, b.Name, slices.Concat(b.Tables, s.udp), nil)
 		return err
 	})
 	if err != nil {

@@ -16,8 +16,11 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -102,7 +105,7 @@ func (s *balancedSite) start() {
 
 // runNode does the agent's part for the node, until stopNode.
 func (s *balancedSite) runNode(farSeesClient bool) {
-	b := &agentpb.Balancer{Arn: "arn:aws:elasticloadbalancing:::loadbalancer/net/test/1", PrivateIp: nodeIP}
+	b := &agentpb.Balancer{Arn: "arn:aws:elasticloadbalancing:::loadbalancer/net/test/1", PrivateIp: nodeIP, DualStack: s.dual}
 	for name, address := range map[string]string{"far": farTargetIP, "near": "10.7.1.20"} {
 		b.Groups = append(b.Groups, &agentpb.Balancer_TargetGroup{Arn: name, Protocol: "TCP_UDP", KeepsClient: true,
 			Targets: []*agentpb.Balancer_Target{{Id: name, Address: address + ":7", SeesClient: name == "near" || farSeesClient}}})
@@ -168,7 +171,7 @@ const patient, brief = 20 * time.Second, time.Second
 
 // open connects from a guest with the protocol tcp, udp or tls. It returns nil if that fails.
 func (s *balancedSite) open(g *guest, protocol, to string, wait time.Duration) (c net.Conn) {
-	g.in(func() { c, _ = net.DialTimeout(strings.Replace(protocol, "tls", "tcp", 1)+"4", to, wait) })
+	g.in(func() { c, _ = net.DialTimeout(strings.Replace(protocol, "tls", "tcp", 1), to, wait) })
 	if c == nil {
 		return nil
 	}
@@ -238,6 +241,19 @@ func TestTargetsSeeTheClientsAddress(t *testing.T) {
 	s.stopNode()
 	s.runNode(false)
 	s.expect("a target on an older host", s.outside, s.publicPort(80), nodeIP)
+}
+
+func TestDualStackNodeKeepsIPv4Clients(t *testing.T) {
+	s := newBalancedSite(t)
+	s.addIPv6()
+	s.start()
+	for _, g := range []*guest{s.guest(nearClient), s.guest(neighbour)} {
+		for _, port := range []uint16{80, 81} {
+			to := netip.AddrPortFrom(six(addr(nodeIP)), port).String()
+			s.expectOn(g.name+" to "+to, s.open(g, "tcp", to, patient), nodeIP)
+			s.expect(g.name+" over IPv4", g, fmt.Sprint(nodeIP, ":", port), g.iface.PrivateIP.String())
+		}
+	}
 }
 
 func TestRulesApplyToTheClientsAddress(t *testing.T) {
@@ -316,6 +332,52 @@ func TestAClientCannotUseTheNodesConnection(t *testing.T) {
 	}
 }
 
+// Only a node can mark a connection, and a target's replies lead only to the node.
+func TestGuestsGainNothingFromAForwarder(t *testing.T) {
+	s := newBalancedSite(t)
+	v := &s.vpcs[0]
+	v.Groups[ofTargets].Egress, v.Groups[ofClients].Ingress = nil, []plan.Rule{allowAll()}
+	v.Interfaces[slices.IndexFunc(v.Interfaces, func(i plan.Interface) bool { return i.ID == eniID(neighbour) })].SourceDestCheck = false
+	s.start()
+	client, far, near := s.guest(neighbour), s.guest(farTarget), s.guest(nearTarget)
+	wires := map[*guest]*wire{client: client.listenRaw(), far: far.listenRaw(), near: near.listenRaw()}
+	s.expect("through the node", client, nodeIP+":80", "10.7.1.22")
+	forge := func(from, to *guest, sourceMAC net.HardwareAddr, source netip.Addr, ports [2]uint16, text string) {
+		from.send(frame(to.iface.MAC, sourceMAC, unix.ETH_P_IP, ipv4(unix.IPPROTO_UDP, source, to.iface.PrivateIP, 0, udp(ports[0], ports[1], text))))
+	}
+
+	carrier := net.HardwareAddr{0x0e, 0, 10, 7, 0, theNode}
+	for _, target := range []*guest{far, near} {
+		for _, sourceMAC := range []net.HardwareAddr{carrier, mac(theNode), client.iface.MAC} {
+			forge(client, target, sourceMAC, addr(outsideIP), [2]uint16{4000, 7}, "forged")
+		}
+	}
+	flows, err := s.hosts[1].k.Flows(t.Context(), vpcID(7), []netip.Addr{far.iface.PrivateIP})
+	must(t, err)
+	at := slices.IndexFunc(flows, func(f conntrack.Carried) bool { return f.Protocol == plan.ProtocolUDP && f.Mark != 0 })
+	if at < 0 {
+		t.Fatalf("no flow is marked: %v", flows)
+	}
+	port := flows[at].From.Port()
+	forge(far, client, far.iface.MAC, far.iface.PrivateIP, [2]uint16{8, port}, "forged")
+	forge(far, client, far.iface.MAC, far.iface.PrivateIP, [2]uint16{7, port + 1}, "forged")
+	forge(far, client, far.iface.MAC, addr(nodeIP), [2]uint16{80, port}, "forged")
+	forge(far, client, far.iface.MAC, far.iface.PrivateIP, [2]uint16{7, port}, "a real reply")
+	wires[client].await("a real reply")
+	s.expect("a later connection", client, nodeIP+":81", "10.7.1.22")
+
+	for g, w := range wires {
+		if n := w.with("forged"); n > 0 {
+			t.Errorf("%s received %d forged datagrams", g.name, n)
+		}
+	}
+	for _, f := range wires[client].ofType(unix.ETH_P_IP) {
+		if source := netip.AddrFrom4([4]byte(f[26:30])); source == far.iface.PrivateIP {
+			t.Fatal("the target reached its client without passing the node")
+		}
+	}
+}
+
 // udpReceived returns how many datagrams the calling thread's namespace has delivered.
 func udpReceived(t *testing.T) string {
 	text, err := os.ReadFile("/proc/thread-self/net/snmp")
@@ -341,6 +403,7 @@ func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
 		w.again()
 		w.onHost(w.apply)
 	}
+	check("before the restarted agent runs the node")
 	s.runNode(true)
 	check("after a restart")
 

@@ -17,6 +17,8 @@ import (
 // tableState is what is known of one namespace's rules without looking.
 type tableState struct {
 	udp []plan.Table // what Spread has added to the plan
+	// keepsNAT says that a nat table stays even if udp is nil. An earlier process wrote it, and HAProxy cannot connect without it.
+	keepsNAT bool
 	// generation of nf_tables when the rules were last known to be the wanted ones.
 	generation uint32
 	wanted     bool // some are known
@@ -326,7 +328,7 @@ func restoreInput(s *tableState, program string, want []plan.Table, read chainsA
 		tables++
 	}
 	for name, t := range read { // tables that somebody made in a namespace of ours
-		if slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
+		if name == "nat" && s.keepsNAT || slices.ContainsFunc(want, func(t plan.Table) bool { return t.Name == name }) {
 			continue
 		}
 		if diff := t.empty(); diff != "" {

@@ -24,7 +24,7 @@ func (k *Kernel) Spread(ctx context.Context, eniID string, spread plan.Spread) e
 	}
 	b, want := k.desired.NATs[at], []plan.Table{spread.Table()}
 	s := k.state(b.Name)
-	if spread.Empty() && s.udp == nil || sameTables(s.udp, want) {
+	if spread.Empty() && s.udp == nil && !s.keepsNAT || sameTables(s.udp, want) {
 		return nil
 	}
 	return netns.In(b.Name, func() error {
