@@ -2,6 +2,7 @@ package elbv2_test
 
 import (
 	"errors"
+	"fmt"
 	"net/netip"
 	"slices"
 	"strconv"
@@ -32,6 +33,7 @@ func TestClientAddressDefaults(t *testing.T) {
 		t.Fatalf("%s does not have the attribute", arn)
 		return false
 	}
+	c.Do(modify, "TargetGroup", "$tcp", "deregistration_delay.timeout_seconds", "5")
 	if preserves(c.Vars["tcp"]) {
 		t.Error("an existing group has changed")
 	}
@@ -78,6 +80,18 @@ func TestClientAddressAssignments(t *testing.T) {
 	if found := balancing.Findings(c.DB.Stale()); len(found) != 1 || !strings.Contains(found[0].Problem, "10.99.0.1") {
 		t.Errorf("findings: %v", found)
 	}
+	moveTarget := func(host string) {
+		c.Update(func(tx *store.Tx) error {
+			boot := *lifecycle.Boot(tx, store.Instances.Get(tx, c.Vars["i"]))
+			boot.Host = host
+			return errors.Join(store.Hosts.Put(tx, &model.Host{ID: "host-old", Name: "old", Region: servicetest.Region}), store.Boots.Put(tx, &boot))
+		})
+	}
+	moveTarget("host-old")
+	if g := assigned(c, "nlb").Groups[0]; len(g.Targets) != 2 || g.Targets[0].SeesClient || g.Targets[1].SeesClient {
+		t.Errorf("a target on an older host must see the node's address: %v", g)
+	}
+	moveTarget("host-1")
 	setFeatures(c, false, model.FeatureBalancer)
 	if b := assigned(c, "nlb"); len(b.Listeners) > 0 {
 		t.Error("an older host gets a listener whose group keeps client addresses")
@@ -124,6 +138,14 @@ func TestPrivateLink(t *testing.T) {
 	c.Refused("InvalidParameter: already belongs", create, "$nlb", "")
 	c.Refused("ResourceInUse", `DeleteLoadBalancer {"LoadBalancerArn":"$nlb"}`)
 
+	for _, list := range []string{"Services", "ServiceConfigurations", "Connections"} {
+		answer := consumer.Do(`ec2:DescribeVpcEndpoint%s {}`, list)
+		if strings.Contains(fmt.Sprint(answer), v["service"]) {
+			t.Errorf("DescribeVpcEndpoint%s shows the service to an account that is not allowed", list)
+		}
+	}
+	consumer.Refused("InvalidVpcEndpointServiceId.NotFound", `ec2:DescribeVpcEndpointServicePermissions {"ServiceId":"$service"}`)
+	consumer.Do(remove).Want("Unsuccessful.0.Error.Code", "InvalidVpcEndpointService.NotFound")
 	consumer.Refused("InvalidServiceName", offered)
 	consumer.Refused("InvalidServiceName", connect, "")
 	consumer.Refused("InvalidVpcEndpointServiceId.NotFound", permit, "Add", "*")
@@ -132,7 +154,9 @@ func TestPrivateLink(t *testing.T) {
 	consumer.Refused("InvalidServiceName", connect, "")
 	root := "arn:aws:iam::" + servicetest.Operator + ":root"
 	c.Do(permit, "Add", root).Want("AddedPrincipals.0.PrincipalType", "Account")
-	consumer.Do(offered).Want("ServiceDetails.0.Owner", servicetest.Account)
+	if answer := consumer.Do(offered).Want("ServiceDetails.0.Owner", servicetest.Account); !strings.Contains(fmt.Sprint(answer), v["service"]) {
+		t.Errorf("an allowed account does not see the service: %v", answer)
+	}
 	consumer.Refused("InvalidParameter: no private DNS name", connect, `,"PrivateDnsEnabled":true`)
 	v["endpoint"] = consumer.Do(connect, "").Want("VpcEndpoint.State", "pendingAcceptance").Get("VpcEndpoint.VpcEndpointId")
 	if l := linkOf(c, "host-1"); l == nil || l.Node != "" {
