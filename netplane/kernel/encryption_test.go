@@ -118,7 +118,7 @@ func TestEncryptedTunnels(t *testing.T) {
 	noLoss := func() {
 		t.Helper()
 		if there, back := l.datagramArrives(c, s), l.datagramArrives(s, c); !there || !back {
-t.Fatalf("a packet was lost between two steps (there: %t, back: %t); host A last did %q", there, back, l.a.k.LastSteps())
+			t.Fatalf("a packet was lost between two steps (there: %t, back: %t); host A last did %q", there, back, l.a.k.LastSteps())
 		}
 	}
 
