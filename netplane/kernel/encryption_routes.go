@@ -16,6 +16,10 @@ import (
 // tunnelRulePriority puts the rules before those of VPN programs, which would take the packets elsewhere.
 const tunnelRulePriority = 90
 
+// tunnelProtocol protects the rules and routes from systemd-networkd. When it starts, it deletes those of every other
+// protocol, and the tunnels would then send in the clear.
+const tunnelProtocol = unix.RTPROT_KERNEL
+
 // A peer's route through WireGuard disappears with the device. Its unreachable route, which has the higher metric, then
 // keeps the lookup from going on to the main table.
 const (
@@ -26,11 +30,11 @@ const (
 // routeTunnels sends the VXLAN packets for other hosts through a WireGuard device, which is nil if it has failed.
 // The tunnels keep their addresses: a routing rule selects their packets by port, and leads to a table of ours.
 func (k *Kernel) routeTunnels(e plan.Encryption, device netlink.Link) error {
+	if e.Send == 0 { // the rules go first, so that no packet meets an unreachable route
+		return errors.Join(k.applyTunnelRules(nil), k.applyTunnelRoutes(nil))
+	}
 	ports, routes := map[uint16]bool{}, map[tunnelRoute]bool{}
 	for _, p := range e.Peers {
-		if e.Send == 0 {
-			break
-		}
 		ports[uint16(cmp.Or(p.TunnelPort, plan.TunnelPort))] = true
 		routes[tunnelRoute{to: p.Underlay}] = true
 		if device != nil {
@@ -78,7 +82,9 @@ func (k *Kernel) applyTunnelRoutes(want map[tunnelRoute]bool) error {
 		if found[r] {
 			continue
 		}
-		route := &netlink.Route{Dst: ipnet(netip.PrefixFrom(r.to, 32)), Table: k.tunnelTable(), Type: unix.RTN_UNREACHABLE, Priority: metricRefused}
+		route := &netlink.Route{
+			Dst: ipnet(netip.PrefixFrom(r.to, 32)), Table: k.tunnelTable(), Protocol: tunnelProtocol, Type: unix.RTN_UNREACHABLE, Priority: metricRefused,
+		}
 		if r.link != 0 {
 			route.Type, route.LinkIndex, route.Scope, route.Priority = unix.RTN_UNICAST, r.link, netlink.SCOPE_LINK, metricEncrypted
 		}
@@ -95,7 +101,7 @@ func (k *Kernel) applyTunnelRules(ports map[uint16]bool) error {
 	rule := func(port uint16) *netlink.Rule {
 		r := netlink.NewRule()
 		r.Family, r.Priority, r.Table, r.IifName = netlink.FAMILY_V4, tunnelRulePriority, k.tunnelTable(), "lo" // the host's own packets
-		r.IPProto, r.Dport = unix.IPPROTO_UDP, netlink.NewRulePortRange(port, port)
+		r.Protocol, r.IPProto, r.Dport = tunnelProtocol, unix.IPPROTO_UDP, netlink.NewRulePortRange(port, port)
 		return r
 	}
 	var errs []error

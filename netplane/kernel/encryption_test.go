@@ -128,6 +128,11 @@ func TestEncryptedTunnels(t *testing.T) {
 	}
 	echoed(t, conn, strings.Repeat(secret, 20000)) // full segments of guests that have the MTU of plain tunnels
 
+	l.startNetworkd(t)
+	if l.onTheWire(datagramText, noLoss) {
+		t.Error("the text is on the wire after systemd-networkd has started")
+	}
+
 	first := l.keys[l.a][1]
 	l.a.again() // a restarted agent finds its key and has nothing to do
 	on := plan.Encryption{Send: 1, Accept: []int64{1}}
@@ -173,6 +178,29 @@ func TestEncryptedTunnels(t *testing.T) {
 		if text := string(out); slices.ContainsFunc([]string{"dport", "unreachable 192.168.7.2", "wg"}, func(s string) bool { return strings.Contains(text, s) }) {
 			t.Errorf("something is left:\n%s", text)
 		}
+	})
+}
+
+// runNetworkd lets systemd-networkd manage eth0, with the address $0. Its own mounts hide the machine's configuration and state.
+const runNetworkd = `set -e
+mount -t tmpfs none /run
+mount -t tmpfs none /etc/systemd
+mount -o remount,bind,ro /sys
+mkdir /etc/systemd/network /run/systemd
+printf '[Match]\nName=eth0\n[Network]\nAddress=%s/24\n' "$0" > /etc/systemd/network/eth0.network
+exec /lib/systemd/systemd-networkd`
+
+// startNetworkd runs systemd-networkd on host A until it has deleted the routing rules and routes that it considers foreign.
+func (l *encryptedLab) startNetworkd(t *testing.T) {
+	testkit.NeedProgram(t, "unshare", "/lib/systemd/systemd-networkd")
+	l.a.onHost(func() {
+		must(t, run("sh", "-ec", "ip rule add priority 91 table 91; ip route add unreachable 192.168.91.0/24 table 91"))
+		networkd := exec.Command("unshare", "--mount", "sh", "-c", runNetworkd, l.a.host.Underlay.String())
+		must(t, networkd.Start())
+		t.Cleanup(func() { _, _ = networkd.Process.Kill(), networkd.Wait() }) // it reports the signal
+		testkit.Wait(t, time.Minute, "systemd-networkd to delete a foreign rule and route", func() bool {
+			return run("sh", "-c", `test -z "$(ip rule show priority 91; ip route show table 91)"`) == nil
+		})
 	})
 }
 
