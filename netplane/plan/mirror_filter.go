@@ -35,7 +35,7 @@ type check struct {
 // Filter returns the classic BPF program that selects the frames which the session of this index copies. egress is the
 // direction from the guest. A frame that an earlier session accepts is not selected.
 func (m Mirror) Filter(index int, egress bool) (program []bpf.Instruction) {
-	for _, clause := range neverMirrored(egress) {
+	for _, clause := range slices.Concat(neverMirrored(egress), m.copies(egress)) {
 		program = append(program, when(clause, bpf.RetConstant{Val: skipPacket})...)
 	}
 	for i, c := range m.Copies[:index+1] {
@@ -75,7 +75,7 @@ func (m Mirror) session(c MirrorCopy, egress bool, accept bpf.Instruction) (code
 	return code
 }
 
-// neverMirrored describes metadata, time, DHCP, neighbour discovery and mirrored packets. ARP matches no rule.
+// neverMirrored describes metadata, time, DHCP and neighbour discovery. ARP matches no rule.
 func neverMirrored(egress bool) (clauses [][]check) {
 	for _, p := range []string{"169.254.169.254/32", "169.254.169.123/32", "fd00:ec2::254/128", "fd00:ec2::123/128"} {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), egress))
@@ -84,20 +84,38 @@ func neverMirrored(egress bool) (clauses [][]check) {
 		clauses = append(clauses, addressIn(netip.MustParsePrefix(p), true), addressIn(netip.MustParsePrefix(p), false))
 	}
 	udp := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP)}
-	mirrored := []check{udp[0], udp[1], masked(atTOS4, 1, 0xfc, MirrorTOS)}
-	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
-	laterFragment.cond = bpf.JumpNotEqual
 	icmpType := []bpf.Instruction{bpf.LoadAbsolute{Off: atPorts6, Size: 1}}
 	dhcp := &[2]uint16{67, 68}
 	const solicitation, advertisement = 135, 136
 	return append(clauses,
 		slices.Concat(udp, portsIn(false, sourcePort, dhcp), portsIn(false, destinationPort, dhcp)),
-		slices.Concat(mirrored, portsIn(false, destinationPort, &[2]uint16{MirrorPort, MirrorPort})),
-		append(mirrored, laterFragment),
 		[]check{
 			equal(atType, 2, typeIPv6), equal(atProtocol6, 1, ProtocolICMPv6),
 			{icmpType, bpf.JumpGreaterOrEqual, solicitation}, {icmpType, bpf.JumpLessOrEqual, advertisement},
 		})
+}
+
+// copies describes mirrored packets, which are not mirrored again. Outbound packets must go to one of the interface's own
+// targets, so that a guest cannot hide other traffic by imitating them. Inbound copies can come through a load balancer.
+func (m Mirror) copies(egress bool) (clauses [][]check) {
+	marked := []check{equal(atType, 2, typeIPv4), equal(atProtocol4, 1, ProtocolUDP), masked(atTOS4, 1, 0xfc, MirrorTOS)}
+	laterFragment := masked(atFragment4, 2, fragmentOffset, 0)
+	laterFragment.cond = bpf.JumpNotEqual
+	both := func(address []check) [][]check {
+		return [][]check{
+			slices.Concat(marked, address, portsIn(false, destinationPort, &[2]uint16{MirrorPort, MirrorPort})),
+			slices.Concat(marked, address, []check{laterFragment}),
+		}
+	}
+	if !egress {
+		return both(nil)
+	}
+	for _, c := range m.Copies {
+		if c.Target.IsValid() {
+			clauses = append(clauses, both(addressIn(netip.PrefixFrom(c.Target, 32), true))...)
+		}
+	}
+	return clauses
 }
 
 func (r MirrorRule) clause() []check {
