@@ -73,6 +73,7 @@ func TestHost(t *testing.T) {
 		{"power_cut", h.powerCut},
 		{"terminate", h.terminate},
 		{"purge", h.purge},
+		{"kernel_network", h.kernelNetwork},
 	} {
 		// A run is expensive, so a step that reports errors but reaches its end does not stop the later steps.
 		aborted := false

@@ -97,18 +97,6 @@ func (l bgpLab) address(node string) netip.Addr {
 	return netip.Addr{}
 }
 
-// shell runs a script on a node and returns its output.
-func (l bgpLab) shell(t *testing.T, node, script string) string {
-	t.Helper()
-	c, err := l.Command(t.Context(), node, "sh", "-c", script)
-	must(t, err)
-	out, err := c.CombinedOutput()
-	if err != nil {
-		t.Fatalf("%s on %s: %v\n%s", script, node, err, out)
-	}
-	return strings.TrimSpace(string(out))
-}
-
 func (l bgpLab) established(t *testing.T, host string) bool {
 	out, _ := l.Mica(t.Context(), "s1", "host", "show", host) // the caller asks again
 	return strings.Contains(out, l.router.String()+" (AS 64513) is established")

@@ -136,3 +136,15 @@ func (c *cluster) console(t *testing.T, id string) string {
 	b, _ := base64.StdEncoding.DecodeString(strings.TrimSpace(between(out, "<output>", "</output>")))
 	return string(b)
 }
+
+// shell runs a script on a node and returns its output.
+func (c *cluster) shell(t *testing.T, node, script string) string {
+	t.Helper()
+	cmd, err := c.Command(t.Context(), node, "sh", "-c", script)
+	must(t, err)
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%s on %s: %v\n%s", script, node, err, out)
+	}
+	return strings.TrimSpace(string(out))
+}
