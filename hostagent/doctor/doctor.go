@@ -88,7 +88,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
 		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls,
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
-		h.bgpSessions, h.ipv6Outside,
+		h.mirroring, h.bgpSessions, h.ipv6Outside,
 		h.hostDevices,
 		h.dataDirPath, h.freeDisk, h.fsyncTime, h.clock,
 	}

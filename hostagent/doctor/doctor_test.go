@@ -83,6 +83,8 @@ func TestSickHosts(t *testing.T) {
 			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Fail, detail: "Unknown device type", fix: "modprobe -a bridge veth"},
 		{name: "no vxlan is bearable", check: func(h *host) func(context.Context, Config) Check { return h.tunnels },
 			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Warn, detail: "more than one host"},
+		{name: "no mirroring", check: func(h *host) func(context.Context, Config) Check { return h.mirroring },
+			commands: map[string]answer{"unshare": faults["no kernel module"]}, want: Warn, detail: "copy nothing", fix: "cls_bpf"},
 		{name: "ipset without iptables", check: func(h *host) func(context.Context, Config) Check { return h.sets },
 			commands: map[string]answer{"unshare": {}}, want: Fail, detail: "not found", fix: "apt-get install ipset iptables"},
 		{name: "no forwarding", check: func(h *host) func(context.Context, Config) Check { return h.forwarding },

@@ -55,6 +55,16 @@ func (h *host) tunnels(ctx context.Context, _ Config) Check {
 	return c
 }
 
+func (h *host) mirroring(ctx context.Context, _ Config) Check {
+	const script = "tc qdisc add dev lo clsact; tc filter add dev lo ingress bpf bytecode '1,6 0 0 0' action mirred egress mirror dev lo"
+	c := h.probe(ctx, "traffic mirroring", script, "iproute2", "sch_ingress", "cls_bpf", "act_mirred")
+	if c.Status == Fail {
+		c.Status = Warn
+		c.Detail += "; mirror sessions copy nothing on this host"
+	}
+	return c
+}
+
 func (h *host) taps(ctx context.Context, _ Config) Check {
 	return h.probe(ctx, "taps", "ip tuntap add tap0 mode tap", "iproute2", "tun")
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -29,7 +30,7 @@ func (a *assigner) mirrors(i *model.Instance) {
 
 func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession) *agentpb.Mirror_Session {
 	out := &agentpb.Mirror_Session{Id: s.ID, Vni: int32(s.VNI)}
-	if to := a.mirrorTarget(source, s.Target); to != nil {
+	if to := lifecycle.MirrorReceiver(a.r, source, s.Target); to != nil {
 		if out.Target = to.PrivateIP.String(); to.Subnet == source.Subnet {
 			out.TargetMac = to.MAC
 		}
@@ -50,31 +51,4 @@ func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession
 		})
 	}
 	return out
-}
-
-// mirrorTarget returns the interface that receives a source's packets, or nil. Of a load balancer that is the node in the
-// source's zone, if it has one. Packets are sent to an address, so a target is used only while that address leads to it.
-func (a *assigner) mirrorTarget(source *model.Interface, id string) (found *model.Interface) {
-	t := store.MirrorTargets.Get(a.r, id)
-	if t == nil {
-		return nil
-	}
-	candidates := []string{t.Interface}
-	if t.Balancer != "" {
-		candidates = nil
-		for node := range store.BalancerNodes.By(a.r, "balancer", t.Balancer) {
-			candidates = append(candidates, node.Interface)
-		}
-	}
-	for _, id := range candidates {
-		if n := store.Interfaces.Get(a.r, id); n != nil && a.leadsTo(source, n) && (found == nil || n.Zone == source.Zone) {
-			found = n
-		}
-	}
-	return found
-}
-
-// leadsTo reports whether an interface is in the source's VPC, or in one that is peered with it.
-func (a *assigner) leadsTo(source, to *model.Interface) bool {
-	return to.VPC == source.VPC || slices.Contains(a.peers(source.VPC), "vpc "+to.VPC)
 }

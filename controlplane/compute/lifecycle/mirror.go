@@ -3,6 +3,8 @@ package lifecycle
 import (
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -14,4 +16,46 @@ func EndMirrorSessions(tx *store.Tx, eni string) error {
 		}
 	}
 	return nil
+}
+
+// RequireMirroring restricts a request to the hosts that mirror traffic, if an interface of the instance has a session.
+func RequireMirroring(r store.Reader, i *model.Instance, request *scheduler.Request) {
+	if slices.ContainsFunc(i.Interfaces, func(eni string) bool { return store.MirrorSessions.Has(r, "interface", eni) }) {
+		request.Features = append(request.Features, model.FeatureMirroring)
+	}
+}
+
+// MirrorReceiver returns the interface that receives a source's packets for a target, or nil. For a load balancer, it prefers
+// the node in the source's zone. Packets are sent to an address, so a target is used only while that address leads to it.
+func MirrorReceiver(r store.Reader, source *model.Interface, target string) (found *model.Interface) {
+	t := store.MirrorTargets.Get(r, target)
+	if t == nil {
+		return nil
+	}
+	candidates := []string{t.Interface}
+	if t.Balancer != "" {
+		candidates = nil
+		for node := range store.BalancerNodes.By(r, "balancer", t.Balancer) {
+			candidates = append(candidates, node.Interface)
+		}
+	}
+	for _, id := range candidates {
+		if n := store.Interfaces.Get(r, id); n != nil && SameOrPeered(r, source.VPC, n.VPC) && (found == nil || n.Zone == source.Zone) {
+			found = n
+		}
+	}
+	return found
+}
+
+// SameOrPeered reports whether two VPCs are the same, or have an active peering.
+func SameOrPeered(r store.Reader, vpc, other string) bool {
+	if vpc == other {
+		return true
+	}
+	for p := range store.Peerings.By(r, "vpc", vpc) {
+		if p.State == model.PeeringActive && p.Other(vpc).VPC == other {
+			return true
+		}
+	}
+	return false
 }

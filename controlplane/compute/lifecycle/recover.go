@@ -108,6 +108,7 @@ func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Reque
 	r.Processor = ProcessorToWake(tx, i)
 	RequireLANs(tx, i, &r)
 	RequireIPv6(tx, i, &r)
+	RequireMirroring(tx, i, &r)
 	RequireZones(tx, i.VPCID, &r)
 	r.Devices = i.Devices
 	r.Cores = CoresOf(i)

@@ -32,7 +32,7 @@ const (
 	noFirmware  = "without the required UEFI firmware"
 	noLAN       = "without the required LAN"
 	noIPv6      = "without support for IPv6"
-	noFeature   = "without support for hibernation, instance stores, CPU options or nested virtualization"
+	noFeature   = "without support for hibernation, instance stores, CPU options, nested virtualization, hosted zones or mirroring"
 	noCDDrives  = "without support for CD drives and compatible hardware"
 	noDisks     = "unable to attach that many disks"
 	noAllocated = "allocated as Dedicated Hosts"

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/catalog"
 )
 
@@ -87,6 +88,10 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
 		}
 	}
+}
+
+func (a *API) findings(ctx context.Context, tx *store.Tx) []kit.Finding {
+	return append(a.fleetFindings(ctx, tx), vpc.MirrorFindings(tx)...)
 }
 
 func (a *API) register(r *kit.Registry) {

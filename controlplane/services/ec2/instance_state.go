@@ -160,6 +160,7 @@ func (a *API) placeStart(c *action.Call, i *model.Instance, instanceType *Instan
 		request.Slots = nil
 	}
 	lifecycle.RequireIPv6(c, i, &request)
+	lifecycle.RequireMirroring(c, i, &request)
 	lifecycle.RequireZones(c, i.VPCID, &request)
 	if err := requireLANsToStart(c, i, &request); err != nil {
 		return scheduler.Assignment{}, err

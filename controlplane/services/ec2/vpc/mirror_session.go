@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -49,22 +50,31 @@ func createMirrorSession(c *action.Call, in *gen.CreateTrafficMirrorSessionReque
 	return &gen.CreateTrafficMirrorSessionResult{TrafficMirrorSession: toMirrorSession(s), ClientToken: in.ClientToken}, putMirrorSession(c, s)
 }
 
+// carriesMirroredPackets reports whether an interface has an IPv4 address in its VPC, which the outer header needs.
+func carriesMirroredPackets(i *model.Interface) bool { return i.LAN == "" && !i.IPv6Only() }
+
 func checkMirrorSource(c *action.Call, id string) error {
 	i, err := resource.Interfaces.Require(c, id)
 	switch {
 	case err != nil:
 		return err
-	case i.Instance == "" || i.LAN != "":
-		return apierr.New("NetworkInterfaceNotSupported", "The source %s must be attached to an instance, and not be on a LAN.", id)
+	case i.Instance == "" || !carriesMirroredPackets(i):
+		return apierr.New("NetworkInterfaceNotSupported", "The source %s must be attached to an instance, and not be on a LAN or in an IPv6-only subnet.", id)
 	case store.MirrorTargets.Has(c, "interface", id):
 		return apierr.New("NetworkInterfaceNotSupported", "The network interface %s is a traffic mirror target, so it cannot be a source.", id)
-	}
-	for b := range store.Boots.By(c, "instance", i.Instance) {
-		if h := store.Hosts.Get(c, b.Host); b.Phase < model.PhaseEnded && h != nil && !slices.Contains(h.Features, model.FeatureMirroring) {
-			return apierr.New("NetworkInterfaceNotSupported", "The host of %s runs a release that cannot mirror traffic. Ask the operator to upgrade it.", i.Instance)
-		}
+	case onHostWithoutMirroring(c, i.Instance):
+		return apierr.New("NetworkInterfaceNotSupported", "The host of %s runs a release that cannot mirror traffic. Ask the operator to upgrade it.", i.Instance)
 	}
 	return nil
+}
+
+func onHostWithoutMirroring(r store.Reader, instance string) bool {
+	for b := range store.Boots.By(r, "instance", instance) {
+		if h := store.Hosts.Get(r, b.Host); b.Phase < model.PhaseEnded && h != nil && !slices.Contains(h.Features, model.FeatureMirroring) {
+			return true
+		}
+	}
+	return false
 }
 
 func modifyMirrorSession(c *action.Call, in *gen.ModifyTrafficMirrorSessionRequest) (*gen.ModifyTrafficMirrorSessionResult, error) {
@@ -103,9 +113,7 @@ func putMirrorSession(c *action.Call, s *model.MirrorSession) error {
 	if err != nil {
 		return err
 	}
-	from := store.Interfaces.Get(c, s.Interface).VPC
-	peered := slices.ContainsFunc(slices.Collect(store.Peerings.By(c, "vpc", from)), func(p *model.Peering) bool { return isActive(p) && p.Other(from).VPC == to })
-	if from != to && !peered {
+	if !lifecycle.SameOrPeered(c, store.Interfaces.Get(c, s.Interface).VPC, to) {
 		return apierr.New("InvalidTrafficMirrorTarget", "The target %s must be in the source's VPC, or in a VPC that is peered with it.", s.Target)
 	}
 	others := 0
@@ -153,4 +161,25 @@ func deleteMirrorSession(c *action.Call, in *gen.DeleteTrafficMirrorSessionReque
 		return nil, err
 	}
 	return &gen.DeleteTrafficMirrorSessionResult{TrafficMirrorSessionId: &s.ID}, store.MirrorSessions.Delete(c.Tx, s.ID)
+}
+
+// MirrorFindings lists the sessions that copy nothing, although their source may have traffic.
+func MirrorFindings(r store.Reader) (out []kit.Finding) {
+	for s := range store.MirrorSessions.List(r) {
+		var problem string
+		switch source := store.Interfaces.Get(r, s.Interface); {
+		case !store.MirrorRules.Has(r, "filter", s.Filter):
+			problem = "its filter " + s.Filter + " has no rules. Add a rule that accepts traffic."
+		case lifecycle.MirrorReceiver(r, source, s.Target) == nil:
+			problem = "the receiver of its target " + s.Target + " was deleted, or is no longer in a peered VPC. Choose another target."
+		case onHostWithoutMirroring(r, source.Instance):
+			problem = "the host of " + source.Instance + " runs a release that cannot mirror traffic. Upgrade the host."
+		default:
+			continue
+		}
+		out = append(out, kit.Finding{
+			Topic: "mirror sessions", Resource: s.ARNOf("ec2", resource.MirrorSessions.Name+"/"+s.ID), Problem: "The session copies nothing, because " + problem,
+		})
+	}
+	return out
 }

@@ -95,6 +95,9 @@ func (a *API) createMirrorTarget(c *action.Call, in *gen.CreateTrafficMirrorTarg
 func mirrorTargetVPC(c *action.Call, t *model.MirrorTarget) (string, error) {
 	if t.Interface != "" {
 		i, err := resource.Interfaces.Require(c, t.Interface)
+		if err == nil && !carriesMirroredPackets(i) {
+			err = apierr.New("InvalidTrafficMirrorTarget", "The network interface %s is on a LAN or in an IPv6-only subnet, so it cannot be a target.", i.ID)
+		}
 		return ptr.Val(i).VPC, err
 	}
 	b := store.LoadBalancers.Get(c, t.Balancer)
