@@ -77,7 +77,7 @@ func importVPNCertificate(c *servicetest.Caller, certificate vpnca.Certificate, 
 func runVPNNodes(tx *store.Tx) (err error) {
 	for h := range store.Hosts.List(tx) {
 		next := *h
-		next.Features = []string{model.FeatureClientVPN}
+		next.Features = slices.Compact(append(slices.Clone(h.Features), model.FeatureClientVPN))
 		err = errors.Join(err, store.Hosts.Put(tx, &next))
 	}
 	for n := range store.ClientVPNNodes.List(tx) {
