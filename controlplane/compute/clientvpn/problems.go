@@ -19,7 +19,8 @@ func ServerProblem(server *model.NATGateway) string {
 	case server == nil:
 		return "The endpoint has no target network. Associate a subnet with it."
 	case server.Host == "":
-		return "No host in the region can run the VPN server. Install openvpn on a host, and restart Mica on that host."
+		return "No host in the region can run the VPN server. Install openvpn on a host, and restart Mica on that host. " +
+			"If a host already has openvpn, check that it is up and is not being drained."
 	}
 	return server.Failure.Message
 }
@@ -29,6 +30,8 @@ func Problems(r store.Reader, e *model.ClientVPNEndpoint, now time.Time) (out []
 	server := lifecycle.VPNServer(r, e.ID)
 	if problem := ServerProblem(server); problem != "" {
 		out = append(out, problem)
+	} else if server.State == model.NATPending {
+		out = append(out, "The VPN server has not started yet. If this lasts, read the agent's log on its host.")
 	}
 	if len(e.Rules) == 0 {
 		out = append(out, "The endpoint has no authorization rule, so clients reach nothing. Add a rule.")

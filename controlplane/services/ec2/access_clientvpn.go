@@ -3,6 +3,7 @@ package ec2
 import (
 	"maps"
 
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -26,6 +27,18 @@ func (r *accessOf) newClientVPNKeys(in *gen.CreateClientVpnEndpointRequest, k co
 		ServerCertificate: ptr.Val(in.ServerCertificateArn), ClientAuthority: vpc.ClientAuthorityOf(in),
 		LogGroup: ptr.Val(log.CloudwatchLogGroup), LogStream: ptr.Val(log.CloudwatchLogStream),
 	}, k)
+	r.writesConnectionLog(log, "*")
+}
+
+// writesConnectionLog adds the permissions to write an endpoint's log stream, which is named for the endpoint by default.
+// Delivery does not check again.
+func (r *accessOf) writesConnectionLog(log gen.ConnectionLogOptions, endpoint string) {
+	if !ptr.Val(log.Enabled) || log.CloudwatchLogGroup == nil {
+		return
+	}
+	stream := r.ARN("logs", "log-group:"+*log.CloudwatchLogGroup+":log-stream:"+ptr.Or(log.CloudwatchLogStream, endpoint))
+	r.out = append(r.out, wire.Resource{ARN: stream, Action: "logs:CreateLogStream", Keys: conditionKeys{}},
+		wire.Resource{ARN: stream, Action: "logs:PutLogEvents", Keys: conditionKeys{}})
 }
 
 // modifiedClientVPNKeys authorizes the endpoint a second time, with its new certificate and log group. A policy that limits
@@ -45,6 +58,7 @@ func (r *accessOf) modifiedClientVPNKeys(in *gen.ModifyClientVpnEndpointRequest)
 		}, res.Keys)
 		r.out = append(r.out, res)
 	}
+	r.writesConnectionLog(log, ptr.Val(in.ClientVpnEndpointId))
 }
 
 // defaultVPNGroup returns the id of a VPC's default security group, if a request gives that group to an endpoint.

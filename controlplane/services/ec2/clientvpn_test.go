@@ -2,9 +2,15 @@ package ec2_test
 
 import (
 	"context"
+	"crypto"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/base64"
 	"encoding/json"
+	"encoding/pem"
 	"errors"
+	"math/big"
 	"net/netip"
 	"net/url"
 	"os"
@@ -143,6 +149,12 @@ func TestClientVPNRevocationList(t *testing.T) {
 	namesake := succeeds[*vpnca.Authority](t)(vpnca.New("test"))
 	c.Refused("InvalidParameterValue: not signed", load, succeeds[string](t)(namesake.RevocationList("1f")))
 	c.Refused("InvalidParameterValue: one X509 CRL", load, string(ca.PEM))
+	pair := succeeds[tls.Certificate](t)(tls.X509KeyPair(ca.PEM, ca.Key))
+	for want, from := range map[string]time.Time{"has expired": time.Now().AddDate(0, 0, -2), "not valid before": time.Now().Add(time.Hour)} {
+		template := &x509.RevocationList{Number: big.NewInt(1), ThisUpdate: from, NextUpdate: from.AddDate(0, 0, 1)}
+		der := succeeds[[]byte](t)(x509.CreateRevocationList(rand.Reader, template, pair.Leaf, pair.PrivateKey.(crypto.Signer)))
+		c.Refused("InvalidParameterValue: "+want, load, pem.EncodeToMemory(&pem.Block{Type: "X509 CRL", Bytes: der}))
+	}
 	c.Do(load, "a comment\n"+list)
 	c.Do(`ExportClientVpnClientCertificateRevocationList {"ClientVpnEndpointId":"$id"}`).Want("CertificateRevocationList", list)
 
@@ -196,6 +208,10 @@ func TestClientVPNTargetNetworks(t *testing.T) {
 
 	c.Refused("InvalidParameterValue: has target networks", `DeleteClientVpnEndpoint {"ClientVpnEndpointId":"$id"}`)
 	c.Do(disassociate, first)
+	v := c.DB.Stale()
+	if got := clientvpn.Problems(v, store.ClientVPNEndpoints.Get(v, c.Vars["id"]), time.Now()); !strings.Contains(strings.Join(got, " "), "not started") {
+		t.Errorf("the problems before the standby's host has reported: %q", got)
+	}
 	c.Do(networks, first).Want(status+"Code", "disassociating")
 	c.Refused("DependencyViolation", `DeleteSubnet {"SubnetId":"$subnet"}`)
 	c.Update(runVPNNodes)
@@ -247,6 +263,21 @@ func TestClientVPNPolicyLimitsTheCertificate(t *testing.T) {
 	user.Do(modifyVPN, `"Description":"mine"`)
 	user.Denied(modifyVPN, `"ServerCertificateArn":"$other"`)
 	user.Denied(strings.Replace(createVPN, "$server", "$other", 1), "")
+}
+
+func TestClientVPNLogNeedsPermission(t *testing.T) {
+	c, _ := newVPNCloud(t)
+	c.Do(`logs:CreateLogGroup {"logGroupName":"audit"}`)
+	c.Do(`logs:CreateLogGroup {"logGroupName":"vpn"}`)
+	user := c.User(`{"Effect":"Allow","Action":"ec2:*","Resource":"*"}`,
+		`{"Effect":"Allow","Action":"logs:*","Resource":"arn:aws:logs:*:*:log-group:vpn:*"}`)
+	const options = `{"Enabled":true,"CloudwatchLogGroup":%q}`
+	create := strings.NewReplacer(`{"Enabled":false}`, options, "%s", "").Replace(createVPN)
+	modify := strings.Replace(modifyVPN, "%s", `"ConnectionLogOptions":`+options, 1)
+	for _, request := range []string{create, modify} {
+		user.Denied(request, "audit")
+		user.Do(request, "vpn")
+	}
 }
 
 func TestClientVPNOfAnotherAccount(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"regexp"
 	"slices"
+	"time"
 	"unicode/utf8"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -24,6 +25,9 @@ const (
 	maxVPNBanner      = 1400
 	maxVPNDNSServers  = 2
 )
+
+// revocationClockSkew is how far the clock of a revocation list's issuer may be ahead.
+const revocationClockSkew = time.Minute
 
 var (
 	// plainCommonName matches the names that need no escaping in a client's configuration.
@@ -171,6 +175,9 @@ func importRevocations(c *action.Call, in *gen.ImportClientVpnClientCertificateR
 		return nil, invalidVPNValue("The certificate revocation list is not signed by the CA of the endpoint's clients.")
 	case !list.NextUpdate.IsZero() && list.NextUpdate.Before(c.Now()):
 		return nil, invalidVPNValue("The certificate revocation list has expired, and would keep all clients out. Generate a new list.")
+	case list.ThisUpdate.After(c.Now().Add(revocationClockSkew)):
+		return nil, invalidVPNValue("The certificate revocation list is not valid before %s, and would keep all clients out until then. "+
+			"Check the clock of the machine that generated it.", list.ThisUpdate.Format(time.RFC3339))
 	}
 	e.Revocations = string(pem.EncodeToMemory(&pem.Block{Type: "X509 CRL", Bytes: list.Raw})) // hosts never read the user's own bytes
 	return &gen.ImportClientVpnClientCertificateRevocationListResult{Return: new(true)}, store.ClientVPNEndpoints.Put(c.Tx, e)
