@@ -96,6 +96,9 @@ func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOp
 	if err := writeVPNProfile(cmd, output, vpnca.Profile(exported.Text, certificate)); err != nil {
 		return errors.Join(err, v.deleteParameter(ctx, v.clientParameter(certificate.Serial))) // nobody has the key
 	}
+	if why := v.unavailable(); why != "" {
+		fmt.Fprintf(cmd.ErrOrStderr(), "The endpoint %s accepts no clients now. %s\n", v.ID, why)
+	}
 	return nil
 }
 

@@ -3,17 +3,23 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/vpnca"
 )
 
 // vpnParameters is the path in Parameter Store below which each endpoint has its CA, and a record of each client.
 const vpnParameters = "/mica/vpn"
+
+// vpnKeyAlias names the KMS key that encrypts the CAs of an account and region. Parameter Store's default key needs no
+// permission, so with that key ReadOnlyAccess would be enough to issue certificates.
+const vpnKeyAlias = "alias/mica-vpn"
 
 // vpnClient is the record of a certificate that was issued. The private key is only in the client's profile.
 type vpnClient struct {
@@ -50,8 +56,30 @@ func (v *vpn) clientsPath() string { return vpnParameters + "/" + v.ID + "/clien
 
 func (v *vpn) clientParameter(serial string) string { return v.clientsPath() + "/" + serial }
 
-func (v *vpn) putParameter(ctx context.Context, name, kind, value string) error {
-	return v.api.callJSON(ctx, "ssm", "AmazonSSM.PutParameter", map[string]any{"Name": name, "Type": kind, "Value": value, "Overwrite": true}, nil)
+// ensureKey creates the key of vpnKeyAlias unless it exists.
+func (v *vpn) ensureKey(ctx context.Context) error {
+	err := v.api.callJSON(ctx, "kms", "TrentService.DescribeKey", map[string]any{"KeyId": vpnKeyAlias}, nil)
+	if !apierr.Is(err, "NotFoundException") {
+		return err
+	}
+	var out struct{ KeyMetadata struct{ Arn string } }
+	in := map[string]any{"Description": "Encrypts the certificate authorities of mica vpn"}
+	if err := v.api.callJSON(ctx, "kms", "TrentService.CreateKey", in, &out); err != nil {
+		return err
+	}
+	in = map[string]any{"AliasName": vpnKeyAlias, "TargetKeyId": out.KeyMetadata.Arn}
+	if err := v.api.callJSON(ctx, "kms", "TrentService.CreateAlias", in, nil); !apierr.Is(err, "AlreadyExistsException") {
+		return err
+	}
+	return nil // another command, or an earlier try of this call, has created the alias
+}
+
+func (v *vpn) putAuthority(ctx context.Context, authority *vpnca.Authority) error {
+	if err := v.ensureKey(ctx); err != nil {
+		return fmt.Errorf("prepare the KMS key %s: %w", vpnKeyAlias, err)
+	}
+	in := map[string]any{"Name": v.authorityParameter(), "Type": "SecureString", "KeyId": vpnKeyAlias, "Value": authority.Text(), "Overwrite": true}
+	return v.api.callJSON(ctx, "ssm", "AmazonSSM.PutParameter", in, nil)
 }
 
 func (v *vpn) deleteParameter(ctx context.Context, name string) error {
@@ -96,7 +124,8 @@ func (v *vpn) putClient(ctx context.Context, c vpnClient) error {
 	if err != nil {
 		return err
 	}
-	return v.putParameter(ctx, v.clientParameter(c.Serial), "String", string(text))
+	in := map[string]any{"Name": v.clientParameter(c.Serial), "Type": "String", "Value": string(text), "Overwrite": true}
+	return v.api.callJSON(ctx, "ssm", "AmazonSSM.PutParameter", in, nil)
 }
 
 // issue returns a new client's certificate. It is recorded first, so that every certificate in use can be revoked.
@@ -139,7 +168,34 @@ func (v *vpn) revoke(ctx context.Context, name string) error {
 			}
 		}
 	}
-	return v.importRevocations(ctx, authority)
+	if err := v.importRevocations(ctx, authority); err != nil {
+		return fmt.Errorf("%s can still connect; run this command again: %w", name, err)
+	}
+	if err := v.awaitDisconnection(ctx, name); err != nil {
+		return fmt.Errorf("the certificate is revoked, but %s may keep its access until the endpoint's host has the revocation list: %w", name, err)
+	}
+	return nil
+}
+
+// awaitDisconnection waits until the endpoint's host reports no connection of a client. OpenVPN outlives its agent, and
+// keeps the old revocation list while the agent is down.
+func (v *vpn) awaitDisconnection(ctx context.Context, name string) error {
+	if v.Problem != "" { // the API lists no connections for a server whose host is down
+		return errors.New(v.unavailable())
+	}
+	ctx, cancel := context.WithTimeout(ctx, vpnStartLimit)
+	defer cancel()
+	for pause := 50 * time.Millisecond; ; pause = min(2*pause, time.Second) {
+		client := []vpnClient{{Name: name}}
+		if err := v.addConnections(ctx, client); err != nil || len(client[0].Addresses) == 0 {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return errors.New("the client is still connected")
+		case <-time.After(pause):
+		}
+	}
 }
 
 // importRevocations reads the records again after each import. Otherwise it could overwrite the list of a command that

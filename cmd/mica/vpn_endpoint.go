@@ -28,13 +28,23 @@ var errNoVPN = errors.New("the VPC has no VPN; create it with `mica vpn add NAME
 
 // vpn is a Client VPN endpoint that `mica vpn` manages.
 type vpn struct {
-	ID          string `xml:"clientVpnEndpointId"`
-	VPC         string `xml:"vpcId"`
-	Certificate string `xml:"serverCertificateArn"`
-	Status      string `xml:"status>code"`
-	Problem     string `xml:"status>message"`
+	ID      string `xml:"clientVpnEndpointId"`
+	VPC     string `xml:"vpcId"`
+	Status  string `xml:"status>code"`
+	Problem string `xml:"status>message"`
+	// Certificate is the ARN of the certificate that `mica vpn` has imported. It is read from the authentication options,
+	// which never change. The owner may have replaced the server certificate.
+	Certificate string `xml:"authenticationOptions>item>mutualAuthentication>clientRootCertificateChain"`
 
 	api *awsClient
+}
+
+// unavailable says why the endpoint accepts no clients, or returns "".
+func (v *vpn) unavailable() string {
+	if v.Problem == "" && v.Status != "available" {
+		return "It has no target network, or its server is still starting."
+	}
+	return printable(v.Problem)
 }
 
 // vpnOptions are the flags for a new endpoint.
@@ -202,7 +212,7 @@ func (v *vpn) create(ctx context.Context, network vpnNetwork, o vpnOptions) erro
 	if err != nil {
 		return err
 	}
-	if err := v.putParameter(ctx, v.authorityParameter(), "SecureString", authority.Text()); err != nil {
+	if err := v.putAuthority(ctx, authority); err != nil {
 		return err
 	}
 	for _, block := range network.Blocks {
@@ -254,6 +264,7 @@ func (v *vpn) associate(ctx context.Context, subnet string) error {
 		case now.Problem != "":
 			return fmt.Errorf("the VPN server cannot start: %s", printable(now.Problem))
 		case now.Status == "available":
+			v.Status, v.Problem = now.Status, now.Problem
 			return nil
 		}
 		select {
