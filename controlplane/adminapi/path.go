@@ -31,7 +31,7 @@ type Path struct {
 	Mirrors []*model.MirrorSession `json:",omitempty"`
 	// Balanced is set if the walk ends at a network load balancer or a PrivateLink endpoint.
 	Balanced *Balanced `json:",omitempty"`
-	// Notes say what hosts do with IPv6 at the gateways, for people.
+	// Notes say what hosts do at the gateways, for people.
 	Notes []string `json:",omitempty"`
 	// Live is what a kernel did, if a probe was sent.
 	Live *Live `json:",omitempty"`
@@ -76,6 +76,7 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 		out.Hosts[i.ID] = hostOf(v, i)
 	}
 	out.addTunnelsAndMirrors(v)
+	out.addBGPNotes(v)
 	return v, out, nil
 }
 
