@@ -123,7 +123,7 @@ func TestNoHostSwitchesBeforeAllAreReady(t *testing.T) {
 	} {
 		c := newCluster(t, t)
 		c.must(func(tx *store.Tx) error {
-			return store.Boots.Put(tx, &model.Boot{Instance: "i-1", Epoch: 1, Host: "a"})
+			return store.Boots.Put(tx, &model.Boot{ID: model.BootID("i-1", 1), Instance: "i-1", Epoch: 1, Host: "a"})
 		})
 		c.must(configure(Request{Enabled: new(true)}))
 		c.apply("a")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
@@ -61,7 +62,7 @@ func TestMirrorSessions(t *testing.T) {
 	}
 	doctorSays := func(want string) {
 		t.Helper()
-		if got := fmt.Sprint(c.Env.Findings(t.Context(), c.DB.Stale())); !strings.Contains(got, want) {
+		if got := fmt.Sprint(vpc.MirrorFindings(c.db.Stale())); !strings.Contains(got, want) {
 			t.Errorf("the findings are %s, want %q", got, want)
 		}
 	}
