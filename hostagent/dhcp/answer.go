@@ -66,9 +66,11 @@ func reply(req *dhcpv4.DHCPv4, g guest, kind dhcpv4.MessageType) *dhcpv4.DHCPv4 
 		rep.UpdateOption(dhcpv4.OptRenewTimeValue(renewTime))
 		rep.UpdateOption(dhcpv4.OptRebindingTimeValue(rebindTime))
 	}
-	rep.UpdateOption(dhcpv4.OptSubnetMask(net.CIDRMask(g.subnet.Bits(), 32)))
-	rep.UpdateOption(dhcpv4.OptRouter(ip4(g.router())))
-	rep.UpdateOption(dhcpv4.OptBroadcastAddress(broadcast(g.subnet)))
+	rep.UpdateOption(dhcpv4.OptSubnetMask(net.CIDRMask(g.onLink().Bits(), 32)))
+	if !g.ipv6Only() {
+		rep.UpdateOption(dhcpv4.OptRouter(ip4(g.router())))
+	}
+	rep.UpdateOption(dhcpv4.OptBroadcastAddress(broadcast(g.onLink())))
 	var dns []net.IP
 	for _, a := range g.dns {
 		dns = append(dns, ip4(a))
@@ -151,7 +153,7 @@ func resolvers(vpc *agentpb.VPC) []netip.Addr {
 	for _, s := range options.GetDomainNameServers() {
 		if a, err := netip.ParseAddr(s); err == nil && a.Is4() {
 			out = append(out, a)
-		} else if s == "AmazonProvidedDNS" {
+		} else if s == providedDNS {
 			out = append(out, baseResolver(vpc)...)
 		}
 	}

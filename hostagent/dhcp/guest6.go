@@ -19,6 +19,7 @@ type guest6 struct {
 	addresses []netip.Addr
 	routed    bool // it has a source address for the default route
 	primary   bool
+	ipv6Only  bool
 	mtu       int
 
 	// These are set by takeOptions.
@@ -41,7 +42,7 @@ func (s *Server) guestsOf(b *agentpb.Boot, seg Segment6) (out []guest6) {
 		if err != nil {
 			continue
 		}
-		g := guest6{boot: b, mac: mac, subnet: seg.CIDR, primary: n.GetDeviceIndex() == 0, mtu: s.mtu()}
+		g := guest6{boot: b, mac: mac, subnet: seg.CIDR, primary: n.GetDeviceIndex() == 0, ipv6Only: n.IPv6Only(), mtu: s.mtu()}
 		for _, text := range n.GetIpv6Addresses() {
 			if a, err := netip.ParseAddr(text); err == nil && seg.CIDR.Contains(a) {
 				g.addresses = append(g.addresses, a)
@@ -67,9 +68,13 @@ var domainName = regexp.MustCompile(`^([a-zA-Z0-9_-]{1,63}\.)*[a-zA-Z0-9_-]{1,63
 
 // takeOptions reads the IPv6 servers of the VPC's DHCP options. AmazonProvidedDNS is left to DHCPv4, which every interface
 // has. dhclient would replace the IPv4 resolver with an IPv6 one, which containers without IPv6 could not reach.
+// The exception is a guest in an IPv6-only subnet, which may not run a DHCPv4 client.
 func (g *guest6) takeOptions(vpc *agentpb.VPC) {
 	options := vpc.GetDhcp()
 	for _, server := range options.GetDomainNameServers() {
+		if server == providedDNS && g.ipv6Only && g.primary {
+			server = resolver6.String()
+		}
 		g.dns = appendIPv6(g.dns, server)
 	}
 	for _, server := range options.GetNtpServers() {

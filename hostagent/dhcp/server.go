@@ -249,8 +249,11 @@ func (s *Server) Lease(seg Segment, mac net.HardwareAddr) string {
 	if err != nil {
 		return err.Error()
 	}
-	rep := answer(ask, g)
-	out := fmt.Sprintf("%s/%d router %s mtu %d lease %v", rep.YourIPAddr, g.subnet.Bits(), g.router(), g.mtu, rep.IPAddressLeaseTime(0))
+	rep, router := answer(ask, g), "none"
+	if !g.ipv6Only() {
+		router = g.router().String()
+	}
+	out := fmt.Sprintf("%s/%d router %s mtu %d lease %v", rep.YourIPAddr, g.onLink().Bits(), router, g.mtu, rep.IPAddressLeaseTime(0))
 	for _, o := range []struct {
 		name  string
 		value string
@@ -326,6 +329,7 @@ type guest struct {
 	host   string
 	mtu    int
 
+	primary      bool
 	ntp, netbios []net.IP
 	netbiosNode  byte
 }
@@ -343,6 +347,7 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 		if n.GetSubnetId() != subnetID || n.GetVpcId() != vpc.GetId() {
 			return false
 		}
+		g.primary = n.GetDeviceIndex() == 0
 		var err error
 		if g.ip, err = netip.ParseAddr(n.GetPrivateIp()); err != nil {
 			return false
@@ -363,5 +368,8 @@ func (g *guest) fill(vpc *agentpb.VPC, subnetID string) bool {
 	}
 	g.host = hostLabel(vpc, g.ip, g.boot)
 	g.dns = resolvers(vpc)
+	if g.ipv6Only() {
+		g.dropUnreachableServers(baseResolver(vpc))
+	}
 	return g.ip.Is4() && g.subnet.Contains(g.ip)
 }

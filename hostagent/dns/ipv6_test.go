@@ -25,6 +25,7 @@ func TestIPv6Names(t *testing.T) {
 	v.Names = []*agentpb.Name{
 		{Host: "ip-172-31-0-5", Ip: "172.31.0.5", Resource: "i-5", Ipv6: []string{"2001:db8::5"}},
 		{Host: "ip-172-31-0-6", Ip: "172.31.0.6", Ipv6Resource: "i-6", Ipv6: []string{"2001:db8::6"}},
+		{Ipv6Resource: "i-only", Ipv6: []string{"2001:db8::17"}},
 		node("172.31.0.9", "2001:db8::9", "2001:db8::/64"), node("172.31.1.9", "2001:db8:0:1::9", "2001:db8:0:1::/64"),
 	}
 	if !slices.Contains(addresses(v), Address6) || slices.Contains(addresses(newVPC(testVPC)), Address6) {
@@ -48,6 +49,8 @@ func TestIPv6Names(t *testing.T) {
 	check(client, "i-5"+zone, dns.TypeA, "NOERROR 172.31.0.5")
 	check(client, "i-5"+zone, dns.TypeAAAA, "NOERROR 2001:db8::5")
 	check(client, "ip-172-31-0-5"+zone, dns.TypeAAAA, "NOERROR")
+	check(client, "i-only"+zone, dns.TypeA, "NOERROR")
+	check(client, "i-only"+zone, dns.TypeAAAA, "NOERROR 2001:db8::17")
 	check(client, "i-6"+zone, dns.TypeA, "NOERROR")
 	check(client, "i-6"+zone, dns.TypeAAAA, "NOERROR 2001:db8::6")
 	check(client, reverse("2001:db8::5"), dns.TypePTR, "NOERROR i-5"+zone)

@@ -112,8 +112,9 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 
 // tell adds what leads to an interface's address, or with -1 takes it away.
 func (s *zoneSet) tell(n *agentpb.Name, by int) {
+	s.tellIPv6(n, by)
 	ip, err := netip.ParseAddr(n.GetIp())
-	if err != nil || !ip.Is4() {
+	if err != nil || !ip.Is4() { // a name in an IPv6-only subnet has no IPv4 address
 		return
 	}
 	s.add(n.GetHost(), s.domain, ip, by)
@@ -125,7 +126,6 @@ func (s *zoneSet) tell(n *agentpb.Name, by int) {
 		s.add(n.GetResource(), s.own, ip, by)
 	}
 	s.pointTo(full(n.GetHost(), s.domain), ip, by)
-	s.tellIPv6(n, by)
 }
 
 // pointTo adds the PTR record of an address, or removes it if by is -1. An empty host name adds nothing.

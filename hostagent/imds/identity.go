@@ -28,8 +28,8 @@ import (
 // spacing are EC2's.
 func document(b *agentpb.Boot) []byte {
 	m := b.GetMetadata()
-	ip := ""
-	if n := m.GetInterfaces(); len(n) > 0 {
+	var ip any // null in an IPv6-only subnet
+	if n := m.GetInterfaces(); len(n) > 0 && !n[0].IPv6Only() {
 		ip = n[0].GetPrivateIp()
 	}
 	fields := []struct {

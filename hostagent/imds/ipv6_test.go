@@ -131,3 +131,13 @@ func TestServesIPv6(t *testing.T) {
 		}
 	}
 }
+
+func TestIPv6OnlyMetadataHidesTheLinkLocalAddress(t *testing.T) {
+	s, _ := newServer(t)
+	b := dualStackA("", "optional", 1)
+	n := b.Metadata.Interfaces[0]
+	n.PrivateIp, n.SubnetCidr = "169.254.64.9", "169.254.64.0/18"
+	if all := fmt.Sprintf("%s %s", newTree(b, s.identity).bodies, document(b)); strings.Contains(all, "169.254.64.") || !strings.Contains(all, addrA6) {
+		t.Errorf("the metadata is %s", all)
+	}
+}

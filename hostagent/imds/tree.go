@@ -122,7 +122,9 @@ func (t *tree) network(m *agentpb.Metadata) {
 		hostname, public := n.GetHostname(), n.GetPublicHostname()
 		if i == 0 {
 			hostname, public = cmp.Or(m.GetHostname(), hostname), cmp.Or(m.GetPublicHostname(), public)
-			t.set("local-ipv4", n.GetPrivateIp())
+			if !n.IPv6Only() {
+				t.set("local-ipv4", n.GetPrivateIp())
+			}
 			t.set("mac", mac)
 			if all := n.GetIpv6Addresses(); len(all) > 0 && !n.GetLocal() {
 				t.set("ipv6", all[0])
@@ -144,7 +146,6 @@ func (t *tree) network(m *agentpb.Metadata) {
 		t.set(at+"security-group-ids", strings.Join(n.GetGroupIds(), "\n"))
 		t.set(at+"security-groups", strings.Join(n.GetGroupNames(), "\n"))
 		t.set(at+"subnet-id", n.GetSubnetId())
-		t.set(at+"subnet-ipv4-cidr-block", n.GetSubnetCidr())
 		t.set(at+"vpc-id", n.GetVpcId())
 		if c := n.GetVpcCidrs(); len(c) > 0 {
 			t.set(at+"vpc-ipv4-cidr-block", c[0])
@@ -153,7 +154,10 @@ func (t *tree) network(m *agentpb.Metadata) {
 		if n.GetPublicIp() != "" {
 			t.set(at+"public-hostname", public)
 		}
-		t.addresses(at, n)
+		if !n.IPv6Only() {
+			t.set(at+"subnet-ipv4-cidr-block", n.GetSubnetCidr())
+			t.addresses(at, n)
+		}
 		t.ipv6(at, n)
 	}
 }

@@ -53,13 +53,13 @@ func (n *nsBuilder) checkSubnet(s Subnet, local claims) error {
 		return fmt.Errorf("invalid subnet ID %q", s.ID)
 	case !s.CIDR.IsValid() || !s.CIDR.Addr().Is4() || s.CIDR.Bits() < 16 || s.CIDR.Bits() > 28:
 		return fmt.Errorf("%s: invalid CIDR %v: expected IPv4 from /16 to /28", s.ID, s.CIDR)
-	case !n.vpc.contains(s.CIDR.Addr()):
+	case !n.vpc.contains(s.CIDR.Addr()) && !s.ipv6Only():
 		return fmt.Errorf("%s: %s is outside of the VPC", s.ID, s.CIDR)
 	case !s.CIDR.Contains(s.Router):
 		return fmt.Errorf("%s: the router %s is outside of %s", s.ID, s.Router, s.CIDR)
 	}
 	for _, o := range n.vpc.Subnets {
-		if o.ID < s.ID && o.CIDR.Overlaps(s.CIDR) {
+		if o.ID < s.ID && o.CIDR.Overlaps(s.CIDR) && !s.ipv6Only() {
 			return fmt.Errorf("%s overlaps %s", s.ID, o.ID)
 		}
 	}

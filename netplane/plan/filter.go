@@ -115,7 +115,7 @@ func (n *nsBuilder) neverForwarded() []string {
 	for _, p := range unrouted[n.family] {
 		out = append(out, fmt.Sprintf("-d %s -j DROP", p), fmt.Sprintf("-s %s -j DROP", p))
 	}
-	return out
+	return append(out, n.ipv6OnlyRules()...)
 }
 
 // unrouted are each family's link-local, service and unspecified addresses.

@@ -78,8 +78,8 @@ type VPC struct {
 
 // Subnet is one subnet. Router is its first usable address when left invalid.
 type Subnet struct {
-	ID     string // subnet-...
-	CIDR   netip.Prefix
+	ID     string       // subnet-...
+	CIDR   netip.Prefix // link-local in an IPv6-only subnet
 	CIDR6  netip.Prefix // its IPv6 block; invalid when it has none
 	Router netip.Addr
 	// Routes are those of the subnet's route table besides the local ones. Without one to

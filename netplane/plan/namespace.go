@@ -40,7 +40,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	for _, s := range n.vpc.Subnets {
 		br := BridgeName(s.ID)
 		n.out.Links = append(n.out.Links, Link{Name: br, Kind: KindBridge, MAC: n.routerMAC(), MTU: n.host.MTU})
-		n.out.Addresses = append(n.out.Addresses, Address{br, netip.PrefixFrom(s.Router, s.CIDR.Bits())})
+		n.out.Addresses = append(n.out.Addresses, Address{br, s.routerAddress()})
 	}
 	for _, i := range n.vpc.Interfaces {
 		if known := n.knownGroups(i); len(known) == 0 && !i.NAT {
@@ -62,6 +62,7 @@ func (n *nsBuilder) build(root *HostNamespace) {
 	n.buildTunnels()
 	n.buildPeerings()
 	n.buildRoutes()
+	n.routeLinkLocal()
 	if n.vpc.InternetGateway {
 		n.buildGateway(root)
 	}

@@ -133,6 +133,9 @@ func (w *walk) leave(v VPC, i Interface, src, dst netip.Addr) Verdict {
 	if !ok {
 		return no("%s has no subnet", i.ID)
 	}
+	if s.ipv6Only() {
+		return no("%s is IPv6-only", s.ID)
+	}
 	if s.CIDR.Contains(dst) {
 		return w.enter(v, s, false, src, dst)
 	}

@@ -73,7 +73,7 @@ func (v VPC) target(r SubnetRoute) Hop {
 }
 
 // nextHop is the address of an interface that routes lead to, here or on another host. One
-// with SourceDestCheck takes nothing for others.
+// with SourceDestCheck takes nothing for others, and an IPv6-only interface takes no IPv4.
 func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	via := func(private netip.Addr, mac net.HardwareAddr) netip.Addr {
 		if v.family() == IPv6 {
@@ -83,12 +83,12 @@ func (v VPC) nextHop(eni string) (ip netip.Addr, subnet string, ok bool) {
 	}
 	for _, i := range v.Interfaces {
 		if i.ID == eni {
-			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck
+			return via(i.PrivateIP, i.MAC), i.SubnetID, !i.SourceDestCheck && !linkLocal.Contains(i.PrivateIP)
 		}
 	}
 	for _, r := range v.Remotes {
 		if r.ID == eni {
-			return via(r.PrivateIP, r.MAC), r.SubnetID, true
+			return via(r.PrivateIP, r.MAC), r.SubnetID, !linkLocal.Contains(r.PrivateIP)
 		}
 	}
 	return netip.Addr{}, "", false
