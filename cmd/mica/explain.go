@@ -71,7 +71,11 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 		if n.PublicIP.IsValid() {
 			public = n.PublicIP.String()
 		}
-		fmt.Fprintf(w, "  interface   %s %s in %s, public %s, groups %s\n", n.ID, n.PrivateIP, n.Subnet, public, strings.Join(n.Groups, " "))
+		private := n.PrivateIP.String()
+		if n.IPv6Only() {
+			private = "IPv6-only (link-local " + private + ")"
+		}
+		fmt.Fprintf(w, "  interface   %s %s in %s, public %s, groups %s\n", n.ID, private, n.Subnet, public, strings.Join(n.Groups, " "))
 		for _, a := range n.IPv6Addrs() {
 			fmt.Fprintf(w, "    ipv6 address %s\n", a)
 		}

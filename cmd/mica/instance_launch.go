@@ -66,6 +66,8 @@ type launch struct {
 	key    *userKey
 	vpc    string // empty for the default VPC
 
+	ipv6Only bool // the subnet has no IPv4
+
 	// undo has a function for each resource that was created, oldest first.
 	undo []func(context.Context) error
 }
@@ -104,12 +106,13 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 	}
 	if l.subnet != "" {
 		var out struct {
-			VPC string `xml:"subnetSet>item>vpcId"`
+			VPC      string `xml:"subnetSet>item>vpcId"`
+			IPv6Only bool   `xml:"subnetSet>item>ipv6Native"`
 		}
 		if err := l.client.ec2(ctx, "DescribeSubnets", &out, "SubnetId.1", l.subnet); err != nil {
 			return err
 		}
-		l.vpc = out.VPC
+		l.vpc, l.ipv6Only = out.VPC, out.IPv6Only
 	}
 	if err := l.findLAN(ctx); err != nil {
 		return err
@@ -247,10 +250,17 @@ func (l *launch) createGroup(ctx context.Context) (string, error) {
 		return out.ID, nil
 	}
 	params := []string{"GroupId", out.ID}
+	source, anywhere := "IpRanges.1.CidrIp", "0.0.0.0/0"
+	if l.ipv6Only {
+		source, anywhere = "Ipv6Ranges.1.CidrIpv6", "::/0"
+	}
 	for n, p := range l.ports {
+		if l.ipv6Only && p.protocol == "icmp" {
+			p.protocol = "icmpv6"
+		}
 		rule := fmt.Sprintf("IpPermissions.%d.", n+1)
 		params = append(params, rule+"IpProtocol", p.protocol, rule+"FromPort", strconv.Itoa(p.from), rule+"ToPort", strconv.Itoa(p.to),
-			rule+"IpRanges.1.CidrIp", "0.0.0.0/0")
+			rule+source, anywhere)
 	}
 	if err := l.client.ec2(ctx, "AuthorizeSecurityGroupIngress", nil, params...); !apierr.Is(err, "InvalidPermission.Duplicate") {
 		return out.ID, err
@@ -315,7 +325,7 @@ func (l *launch) report(i *instance, ownKey bool) error {
 	if l.reportLAN(i); l.lan.only {
 		return nil
 	}
-	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP))
+	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP, i.IPv6))
 	if l.image.isoSnapshot() != "" {
 		fmt.Fprintln(out, "It boots from the CD. Install the system on the instance's Screen tab in the web console.")
 		fmt.Fprintf(out, "Afterwards, remove the CD with:\n  %s\n", commandLine(l.cmd, "mica", "cd", "eject", l.name))

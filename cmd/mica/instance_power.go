@@ -98,7 +98,7 @@ func startInstance(cmd *cobra.Command, c *awsClient, i *instance) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP))
+	fmt.Fprintf(cmd.OutOrStdout(), "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP, i.IPv6))
 	return nil
 }
 

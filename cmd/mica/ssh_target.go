@@ -96,10 +96,21 @@ func (c *adminClient) sshTarget(cmd *cobra.Command, e *adminapi.Explanation, tun
 		return t, nil
 	}
 	namespace := plan.NamespaceName(c.cfg.NamePrefix, i.VPC)
-	if tunnel || len(e.Interfaces) == 0 || !hasLink(cmd.Context(), namespace, plan.TapName(c.cfg.NamePrefix, e.Interfaces[0].ID)) {
+	if len(e.Interfaces) == 0 {
 		return t, t.useTunnel(cmd, i.PrivateIP)
 	}
-	t.address, t.namespace = i.PrivateIP, namespace
+	switch primary := e.Interfaces[0]; {
+	case !tunnel && hasLink(cmd.Context(), namespace, plan.TapName(c.cfg.NamePrefix, primary.ID)):
+		t.address, t.namespace = primary.PrivateIP.String(), namespace
+	case !primary.IPv6Only():
+		return t, t.useTunnel(cmd, i.PrivateIP)
+	case tunnel:
+		return nil, noIPv6Tunnel(i.ID)
+	case len(i.OutsideIPv6) > 0: // its host translates addresses into the LAN's prefix
+		t.address = i.OutsideIPv6[0].Outside.String()
+	default:
+		t.address = primary.IPv6[0].IP.String()
+	}
 	return t, nil
 }
 
@@ -126,6 +137,13 @@ func (c *awsClient) sshTarget(cmd *cobra.Command, i *instance, tunnel bool) (*ss
 	if t.address != "" && !tunnel {
 		return t, nil
 	}
+	if i.ipv6Only() {
+		if tunnel {
+			return nil, noIPv6Tunnel(i.label())
+		}
+		t.address = i.IPv6
+		return t, nil
+	}
 	if _, err := c.connectEndpoint(cmd.Context(), i.VPC); err != nil {
 		if t.address == "" {
 			err = fmt.Errorf("%s has no public address, and %w", i.label(), err)
@@ -147,6 +165,13 @@ func (t *sshTarget) useTunnel(cmd *cobra.Command, privateIP string) error {
 	program, err := os.Executable()
 	t.address, t.proxy = privateIP, strings.ReplaceAll(commandLine(cmd, program, "tunnel", t.id), "%", "%%")
 	return err
+}
+
+// ipv6Only reports whether the instance's primary interface is in an IPv6-only subnet.
+func (i *instance) ipv6Only() bool { return i.PrivateIP == "" && i.IPv6 != "" }
+
+func noIPv6Tunnel(name string) error {
+	return fmt.Errorf("%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; connect to its IPv6 address", name)
 }
 
 func notRunning(id, state string) error {

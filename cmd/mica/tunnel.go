@@ -72,6 +72,9 @@ func openTunnel(cmd *cobra.Command, name, port string) (net.Conn, error) {
 }
 
 func (c *awsClient) openTunnel(ctx context.Context, i *instance, port string) (net.Conn, error) {
+	if i.ipv6Only() {
+		return nil, noIPv6Tunnel(i.label())
+	}
 	endpoint, err := c.connectEndpoint(ctx, i.VPC)
 	if err != nil {
 		return nil, err

@@ -295,7 +295,7 @@ func (a *API) view(r store.Reader, i *model.Instance) InstanceView {
 		out.Host = b.Host
 	}
 	if len(i.Interfaces) > 0 {
-		if n := store.Interfaces.Get(r, i.Interfaces[0]); n != nil {
+		if n := store.Interfaces.Get(r, i.Interfaces[0]); n != nil && !n.IPv6Only() {
 			out.PrivateIP = n.PrivateIP.String()
 			if n.PublicIP.IsValid() {
 				out.PublicIP = n.PublicIP.String()

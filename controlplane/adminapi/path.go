@@ -56,6 +56,11 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 	}
 	out := &Path{Query: q, Interfaces: map[string]*model.Interface{}, Hosts: map[string]string{}, NAT: map[string]string{}}
 	out.Result, out.Notes = walkOutside(v, q)
+	for _, end := range []string{q.Source, q.Destination} {
+		if (q.Header.Source.Is4() || q.Header.Destination.Is4()) && reach.ImpliesIPv6(v, reach.Query{Source: end}) {
+			out.Notes = append(out.Notes, end+" is in an IPv6-only subnet, so it cannot exchange packets with an IPv4 address. Mica has no NAT64.")
+		}
+	}
 	out.Balanced = balanced(v, out.Result)
 	hops := append(append([]model.Hop{}, out.Result.Forward...), out.Result.Return...)
 	for _, o := range out.Result.Obstacles {
@@ -112,7 +117,7 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 			return q, apierr.New("InvalidParameterCombination", "%s is not an IPv6 address: remove --ipv6", address)
 		}
 	} else if q.Destination, err = pathEnd(v, to); apierr.Is(err, "InvalidInstanceID.NotFound") && strings.Contains(to, ".") {
-		if q.Header.Destination, err = pathAddress(v, q.Source, to, q.IPv6); err != nil {
+		if q.Header.Destination, err = pathAddress(v, q.Source, to, q.IPv6 || reach.ImpliesIPv6(v, q)); err != nil {
 			return q, err
 		}
 	} else if err != nil {
@@ -128,6 +133,7 @@ func pathQuery(v store.Reader, r *http.Request) (q reach.Query, err error) {
 			return q, err
 		}
 	}
+	q.IPv6 = q.IPv6 || reach.ImpliesIPv6(v, q)
 	switch p := in.Get("protocol"); p {
 	case "tcp", "udp":
 		q.Header.Protocol = p

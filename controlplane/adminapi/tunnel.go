@@ -42,6 +42,10 @@ func tunnelTo(v store.View, from, to string) (*model.NATGateway, netip.AddrPort,
 		if err != nil {
 			return nil, none, err
 		}
+		if store.Subnets.Get(v, i.SubnetID).IPv6Only() {
+			return nil, none, apierr.New("Unsupported", "%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; "+
+				"connect to its IPv6 address", i.ID)
+		}
 		for e := range store.ConnectEndpoints.By(v, "vpc", i.VPCID) {
 			if e.State == model.NATAvailable {
 				for n := range store.Interfaces.By(v, "instance", i.ID) {

@@ -297,7 +297,7 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		Ipv6Addresses: texts(e.IPv6Addrs()), Ipv6Prefixes: texts(e.IPv6Prefixes),
 	}
 	if s := store.Subnets.Get(a.r, e.Subnet); s != nil {
-		meta.SubnetCidr, meta.SubnetIpv6Cidr = s.CIDR.String(), ipv6Block(s)
+		meta.SubnetCidr, meta.SubnetIpv6Cidr = guestBlock(s).String(), ipv6Block(s)
 	}
 	if v := store.VPCs.Get(a.r, e.VPC); v != nil {
 		for _, c := range v.CIDRs() {
@@ -306,6 +306,9 @@ func (a *assigner) interfaceMeta(e *model.Interface) *agentpb.InterfaceMeta {
 		meta.PublicHostname, meta.VpcIpv6Cidrs = store.CloudDomain(a.r).Shown(publicNames(v, e)[0]), texts(v.IPv6CIDRs())
 	}
 	meta.Hostname = model.PrivateHostname(e.PrivateIP) + "." + model.PrivateDomain(e.Region)
+	if e.IPv6Only() {
+		meta.Hostname = e.Instance + "." + model.PrivateDomain(e.Region)
+	}
 	for _, s := range e.Secondary {
 		meta.Secondary = append(meta.Secondary, &agentpb.AddressMeta{PrivateIp: text(s.IP), PublicIp: text(s.Public)})
 	}
@@ -334,12 +337,17 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 		gateways[g.ID], out.InternetGateway = true, true
 	}
 	for s := range store.Subnets.By(a.r, "vpc", id) {
-		routes := a.routes(s, gateways, false)
-		out.Subnets = append(out.Subnets, &agentpb.Subnet{
-			Id: s.ID, Cidr: s.CIDR.String(), Zone: s.Zone, Vni: int32(s.VNI), Routes: routes, Acl: aclOf(s.ID),
-			PublicRoute: slices.ContainsFunc(routes, func(r *agentpb.Route) bool { return r.Target == internet }),
-			Ipv6Cidr:    ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
-		})
+		subnet := &agentpb.Subnet{
+			Id: s.ID, Cidr: guestBlock(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
+			Ipv6Cidr: ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
+		}
+		if s.IPv6Only() {
+			out.Ipv6OnlySubnets = append(out.Ipv6OnlySubnets, subnet)
+			continue
+		}
+		subnet.Routes = a.routes(s, gateways, false)
+		subnet.PublicRoute = slices.ContainsFunc(subnet.Routes, func(r *agentpb.Route) bool { return r.Target == internet })
+		out.Subnets = append(out.Subnets, subnet)
 	}
 	out.Dhcp, out.PublicDomain = a.dhcpOptions(v), model.PublicDomain(v.Region)
 	return &agentpb.Item{Key: "vpc/" + id, Value: &agentpb.Item_Vpc{Vpc: out}}

@@ -14,6 +14,9 @@ import (
 
 // names are those of an interface in its VPC's resolver, one for each private address.
 func (a *assigner) names(n *model.Interface) []*agentpb.Name {
+	if n.IPv6Only() {
+		return a.ipv6OnlyNames(n)
+	}
 	var out []*agentpb.Name
 	for _, ip := range n.PrivateIPs() {
 		out = append(out, &agentpb.Name{Host: model.PrivateHostname(ip), Ip: ip.String()})
@@ -118,6 +121,9 @@ func (a *assigner) hostname(i *model.Instance, primary *model.Interface) string 
 	if v := store.VPCs.Get(a.r, primary.VPC); v != nil {
 		own, _, _ := strings.Cut(a.dhcpOptions(v).DomainName, " ")
 		domain = cmp.Or(own, domain)
+	}
+	if primary.IPv6Only() {
+		return i.ID + "." + domain
 	}
 	return cmp.Or(i.HostPrivateDNS, model.PrivateHostname(primary.PrivateIP)) + "." + domain
 }

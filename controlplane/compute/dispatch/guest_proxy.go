@@ -134,7 +134,7 @@ func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress
 		return "", errNoGuest
 	}
 	for n := range store.Interfaces.By(v, "instance", i.ID) {
-		for _, a := range n.PrivateIPs() {
+		for _, a := range n.GuestIPs() {
 			if a == at.Addr() {
 				return guestAddress(fmt.Sprintf("%s%%%s:%d", a, n.VPC, at.Port())), nil
 			}

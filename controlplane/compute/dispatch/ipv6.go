@@ -31,6 +31,23 @@ func ipv6Block(s *model.Subnet) string {
 	return s.IPv6.CIDR.String()
 }
 
+// guestBlock returns the block that contains the PrivateIP of a subnet's interfaces.
+func guestBlock(s *model.Subnet) netip.Prefix {
+	if s.IPv6Only() {
+		return model.LinkLocalGuests
+	}
+	return s.CIDR
+}
+
+// ipv6OnlyNames is names for an interface of an IPv6-only subnet. Its link-local address has no name.
+func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
+	name := new(agentpb.Name)
+	if a.addAAAA(name, n); len(name.Ipv6) == 0 {
+		return nil
+	}
+	return []*agentpb.Name{name}
+}
+
 func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agentpb.Route {
 	if !s.DualStack() {
 		return nil

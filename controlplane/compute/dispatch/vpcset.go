@@ -106,7 +106,7 @@ func (n *nic) make(s *sets) {
 		return
 	}
 	var item *agentpb.Item
-	if len(now.addresses) > 0 {
+	if len(now.addresses)+len(now.ipv6) > 0 {
 		item = &agentpb.Item{Key: "nic/" + n.id, Value: &agentpb.Item_Neighbour{Neighbour: &agentpb.Neighbour{
 			Id: n.id, VpcId: v.id, Groups: now.groups, Addresses: now.addresses, Names: now.names,
 			Ipv6Addresses: now.ipv6, Ipv6Prefixes: now.ipv6Prefixes,

@@ -105,9 +105,11 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 		n.Description, n.Tags, n.Created, n.DeleteOnTermination = old.Description, old.Tags, old.Created, old.DeleteOnTermination
 	}
-	for _, a := range n.PrivateIPs() {
-		if other := store.Interfaces.First(tx, "address", store.Key(n.Subnet, a.String())); other != nil && other.ID != n.ID {
-			return nil, notAdopted(s, "%s now uses its address %s", other.ID, a)
+	for sibling := range store.Subnets.By(tx, "vpc", subnet.VPC) { // IPv6-only subnets share their link-local addresses
+		for _, a := range n.GuestIPs() {
+			if other := store.Interfaces.First(tx, "address", store.Key(sibling.ID, a.String())); other != nil && other.ID != n.ID {
+				return nil, notAdopted(s, "%s now uses its address %s", other.ID, a)
+			}
 		}
 	}
 	known := n.Groups[:0:0]

@@ -1,6 +1,7 @@
 package reach
 
 import (
+	"cmp"
 	"net/netip"
 	"slices"
 	"strings"
@@ -19,7 +20,9 @@ type Alike struct {
 
 // AlikeIn groups the instances that an account has in a region, by their first interfaces. The largest groups come first.
 func AlikeIn(r store.Reader, account, region string) []Alike {
-	apart := dividers(r, account)
+	// Paths are walked in IPv6 only to and from IPv6-only subnets.
+	usesIPv6 := slices.ContainsFunc(slices.Collect(store.Subnets.By(r, "account", account)), (*model.Subnet).IPv6Only)
+	apart := dividers(r, account, usesIPv6)
 	by := map[string]*Alike{}
 	for i := range store.Interfaces.By(r, "account", account) {
 		if i.Region != region || i.Instance == "" || i.DeviceIndex != 0 {
@@ -33,8 +36,11 @@ func AlikeIn(r store.Reader, account, region string) []Alike {
 		if !i.SourceDestCheck {
 			key = append(key, "forwards")
 		}
+		if usesIPv6 && i.HasIPv6() {
+			key = append(key, "ipv6")
+		}
 		for _, p := range apart[i.Subnet] {
-			if p.Contains(i.PrivateIP) {
+			if p.Contains(i.PrivateIP) || slices.ContainsFunc(i.IPv6Addrs(), p.Contains) {
 				key = append(key, p.String())
 			}
 		}
@@ -59,19 +65,19 @@ func AlikeIn(r store.Reader, account, region string) []Alike {
 }
 
 // dividers are the blocks of an account's rules that hold some addresses of a subnet and not all.
-func dividers(r store.Reader, account string) map[string][]netip.Prefix {
+func dividers(r store.Reader, account string, usesIPv6 bool) map[string][]netip.Prefix {
 	named := map[netip.Prefix]bool{}
 	for rule := range store.SecurityRules.By(r, "account", account) {
-		named[rule.CIDR] = true
+		named[cmp.Or(rule.CIDR, rule.IPv6CIDR)] = true
 	}
 	for acl := range store.NetworkACLs.By(r, "account", account) {
 		for _, e := range acl.Entries {
-			named[e.CIDR] = true
+			named[cmp.Or(e.CIDR, e.IPv6CIDR)] = true
 		}
 	}
 	for table := range store.RouteTables.By(r, "account", account) {
 		for _, x := range table.Routes {
-			named[x.Destination] = true
+			named[cmp.Or(x.Destination, x.IPv6Destination)] = true
 		}
 	}
 	for list := range store.PrefixLists.By(r, "account", account) {
@@ -82,7 +88,7 @@ func dividers(r store.Reader, account string) map[string][]netip.Prefix {
 	out := map[string][]netip.Prefix{}
 	for subnet := range store.Subnets.By(r, "account", account) {
 		for p := range named {
-			if p.IsValid() && p.Bits() > subnet.CIDR.Bits() && subnet.CIDR.Contains(p.Addr()) {
+			if divides(p, subnet.CIDR) || usesIPv6 && divides(p, subnet.IPv6.CIDR) {
 				out[subnet.ID] = append(out[subnet.ID], p)
 			}
 		}
@@ -90,6 +96,8 @@ func dividers(r store.Reader, account string) map[string][]netip.Prefix {
 	}
 	return out
 }
+
+func divides(p, block netip.Prefix) bool { return p.Bits() > block.Bits() && block.Contains(p.Addr()) }
 
 // Code says why a walk did not arrive; empty if it did.
 func Code(of model.Reachability) string {

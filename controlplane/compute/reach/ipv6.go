@@ -20,6 +20,17 @@ var someoneIPv6 = netip.MustParseAddr("2001:db8:ffff:ffff::1")
 // isIPv6 reports whether a query is about IPv6.
 func (q Query) isIPv6() bool { return q.IPv6 || q.Header.Source.Is6() || q.Header.Destination.Is6() }
 
+// ImpliesIPv6 reports whether a query names no IPv4 address, and has an end in an IPv6-only subnet.
+func ImpliesIPv6(r store.Reader, q Query) bool {
+	from, _ := find(r, q.Source) // Walk reports a missing end
+	to, _ := find(r, q.Destination)
+	return q.impliesIPv6(from, to)
+}
+
+func (q Query) impliesIPv6(from, to end) bool {
+	return (from.eni.IPv6Only() || to.eni.IPv6Only()) && !q.Header.Source.Is4() && !q.Header.Destination.Is4()
+}
+
 func isICMP(protocol string) bool { return protocol == "icmp" || protocol == ICMPv6 }
 
 // Owns reports whether an address is an interface's: a private or IPv6 address, or one in a delegated prefix.

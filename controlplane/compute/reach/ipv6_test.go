@@ -102,3 +102,15 @@ func TestIPv6Walks(t *testing.T) {
 		})
 	}
 }
+
+func TestIPv6OnlyEndImpliesIPv6(t *testing.T) {
+	inNetwork(t, dualStack, func(n network) {
+		edit(store.Subnets, "subnet-a", func(s *model.Subnet) { s.CIDR = netip.Prefix{} })(n)
+		edit(store.Interfaces, "eni-a", func(i *model.Interface) { i.PrivateIP = ip("169.254.64.9") })(n)
+		for q, want := range map[string]bool{"i-a i-b": true, "i-b i-a": true, "i-a 198.51.100.1": false} {
+			if got := reach.Walk(n, query(q)); got.Found != want {
+				t.Errorf("%s: found is %v, code %q", q, got.Found, reach.Code(got))
+			}
+		}
+	})
+}

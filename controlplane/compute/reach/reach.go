@@ -46,6 +46,7 @@ func Walk(r store.Reader, q Query) model.Reachability {
 			return refused(why, q.Destination)
 		}
 	}
+	q.IPv6 = q.IPv6 || q.impliesIPv6(from, to)
 	var best *model.Reachability
 	for n, h := range candidates(r, from, to, q) {
 		if n == maxTries {

@@ -138,7 +138,6 @@ func TestSubnetIPv6Blocks(t *testing.T) {
 	c.fails("InvalidSubnet.Conflict", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:101::/64")...)
 	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:201::/64")...)
 	c.fails("InvalidSubnet.Range", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:110::/60")...)
-	c.fails("Unsupported", "Ipv6Native", "CreateSubnet", "VpcId", vpc, "Ipv6Native", "true", "Ipv6CidrBlock", "2001:db8:0:103::/64")
 	id := *ok[gen.AssociateSubnetCidrBlockResult](c, "AssociateSubnetCidrBlock", associate("2001:db8:0:102::/64")...).Ipv6CidrBlockAssociation.AssociationId
 	c.fails("CidrLimitExceeded", "", "AssociateSubnetCidrBlock", associate("2001:db8:0:103::/64")...)
 	ok[gen.ModifySubnetAttributeResult](c, "ModifySubnetAttribute", "SubnetId", subnet, "AssignIpv6AddressOnCreation.Value", "true")

@@ -94,7 +94,7 @@ func instanceFields() map[string]instanceField {
 		"ipv6-address":        ofPrimary(func(e *model.Interface) []string { return kit.Map(e.IPv6Addrs(), netip.Addr.String) }),
 		"outpost-arn":         func(i *instanceRow) []string { return resource.StringValue(i.outpost()) },
 		"private-dns-name":    func(i *instanceRow) []string { return resource.StringValue(instanceName(i)) },
-		"private-ip-address":  ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.PrivateIP) }),
+		"private-ip-address":  ofPrimary(func(e *model.Interface) []string { return resource.AddrValue(e.IPv4()) }),
 		"source-dest-check":   ofPrimary(func(e *model.Interface) []string { return resource.BoolValue(e.SourceDestCheck) }),
 	}
 	for _, name := range []string{

@@ -44,7 +44,7 @@ func named(i *model.Instance, eni *model.Interface, s *model.Subnet, asked *gen.
 
 // privateLabel is an instance's private DNS name without its domain.
 func privateLabel(i *model.Instance, primary *model.Interface) string {
-	if i.Hostname == model.NameByResource {
+	if i.Hostname == model.NameByResource || primary.IPv6Only() {
 		return i.ID
 	}
 	return model.PrivateHostname(primary.PrivateIP)
@@ -61,6 +61,9 @@ func instanceName(i *instanceRow) string {
 
 // privateNames are how an instance is named, with what rows of before have of their subnet.
 func privateNames(i *instanceRow) (kind string, record bool) {
+	if i.primary().IPv6Only() { // also if it was adopted without these options
+		return model.NameByResource, false
+	}
 	if i.Hostname == "" {
 		s := store.Subnets.Get(i.r, i.SubnetID)
 		return model.NameByAddress, s != nil && s.ARecord
@@ -96,6 +99,9 @@ func (a *API) modifyPrivateNames(c *action.Call, in *gen.ModifyPrivateDnsNameOpt
 		return nil, vpc.NoIPv6Block("EnableResourceNameDnsAAAARecord", primary.Subnet)
 	case cmp.Or(was, model.NameByAddress) != next.Hostname && i.state != model.StateStopped:
 		return nil, apierr.New("IncorrectInstanceState", "The instance '%s' is not in the 'stopped' state.", i.ID)
+	}
+	if err := vpc.CheckIPv6OnlyNames(store.Subnets.Get(c, primary.Subnet), next.Hostname, next.ARecord); err != nil {
+		return nil, err
 	}
 	next.HostPrivateDNS = privateLabel(&next, primary)
 	return &gen.ModifyPrivateDnsNameOptionsResult{Return: yes}, store.Instances.Put(c.Tx, &next)

@@ -29,6 +29,11 @@ func checkLaunchIPv6(s *gen.InstanceNetworkInterfaceSpecification, most int64) e
 
 // resolveIPv6 fills in the IPv6 addresses that a launch asks for on the interface.
 func (n *nic) resolveIPv6(l *launch, s *gen.InstanceNetworkInterfaceSpecification) (err error) {
+	if names := l.in.PrivateDnsNameOptions; n.index == 0 && names != nil {
+		if err := vpc.CheckIPv6OnlyNames(n.subnet, ptr.Val(names.HostnameType), ptr.Val(names.EnableResourceNameDnsARecord)); err != nil {
+			return err
+		}
+	}
 	spec := *s
 	if n.index == 0 && ptr.Val(l.in.EnablePrimaryIpv6) {
 		spec.PrimaryIpv6 = new(true)

@@ -146,7 +146,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	return nil
 }
 
-// CountFreeAddresses returns how many instances of a launch the subnets of a zone have
+// freeAddresses returns how many instances of a launch the subnets of a zone have
 // addresses for.
 func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	per, subnets := map[string]int{}, map[string]*model.Subnet{}
@@ -158,7 +158,7 @@ func (l *launch) freeAddresses(c *action.Call, zone string) int {
 	}
 	free := math.MaxInt
 	for id, n := range per {
-		free = min(free, vpc.CountFreeAddresses(c, subnets[id])/n)
+		free = min(free, vpc.AddressCapacity(c, subnets[id])/n)
 	}
 	return free
 }

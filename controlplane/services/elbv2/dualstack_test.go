@@ -129,3 +129,19 @@ func TestOutsideIPv6FollowsTheHost(t *testing.T) {
 		}
 	}
 }
+
+func TestIPv6OnlySubnet(t *testing.T) {
+	c := dualStackSetup(t)
+	c.Vars["only"] = c.Do(`ec2:CreateSubnet {"VpcId":"$vpc","Ipv6Native":true,"Ipv6CidrBlock":"2001:db8:0:1::/64","AvailabilityZone":%q}`,
+		store.Subnets.Get(c.DB.Stale(), c.Vars["subnet"]).Zone).Get("Subnet.SubnetId")
+	c.Refused("InvalidSubnet: IPv6-only", `CreateLoadBalancer {"Name":"only","Type":"network","IpAddressType":"dualstack","Subnets":["$only"]}`)
+	id := c.Do(`ec2:RunInstances {"ImageId":%q,"InstanceType":"t3.nano","MinCount":1,"MaxCount":1,"SubnetId":"$only","EnablePrimaryIpv6":true}`,
+		servicetest.Image).Get("Instances.0.InstanceId")
+	group := func(family string) string {
+		return c.Do(`CreateTargetGroup {"Name":%q,"Protocol":"TCP","Port":80,"VpcId":"$vpc","IpAddressType":%q}`, family, family).
+			Get("TargetGroups.0.TargetGroupArn")
+	}
+	const register = `RegisterTargets {"TargetGroupArn":%q,"Targets":[{"Id":%q}]}`
+	c.Refused("InvalidTarget: IPv6-only", register, group("ipv4"), id)
+	c.Do(register, group("ipv6"), id)
+}

@@ -123,6 +123,9 @@ func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []stri
 		if slices.ContainsFunc(out, func(o model.BalancerSubnet) bool { return o.Zone == x.Zone }) {
 			return nil, apierr.New("InvalidConfigurationRequest", "A load balancer cannot be attached to multiple subnets in the same Availability Zone")
 		}
+		if s.IPv6Only() {
+			return nil, apierr.New("InvalidSubnet", "The subnet '%s' is IPv6-only, but a load balancer needs subnets with an IPv4 CIDR block", s.ID)
+		}
 		if vpc != "" && vpc != s.VPC {
 			return nil, apierr.New("InvalidConfigurationRequest", "All subnets must belong to the same VPC: '%s' is in '%s'", s.ID, s.VPC)
 		}

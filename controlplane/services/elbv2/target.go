@@ -81,6 +81,8 @@ func checkTarget(c *action.Call, g *model.TargetGroup, t *elb.TargetDescription)
 	}
 	if p := balancing.Primary(c, i.ID); p == nil || p.VPC != g.VPC {
 		return invalidTarget("The following targets are not in the target group VPC '%s': '%s'", g.VPC, i.ID)
+	} else if !g.IPv6 && p.IPv6Only() {
+		return invalidTarget("The following targets are in an IPv6-only subnet and need a target group of the IP address type 'ipv6': '%s'", i.ID)
 	} else if g.IPv6 && !p.PrimaryIPv6 {
 		return invalidTarget("The following targets do not have a primary IPv6 address and cannot be registered: '%s'", i.ID)
 	}

@@ -121,7 +121,9 @@ func setInstanceKeys(out policy.Context, r store.Reader, i *model.Instance) {
 	}
 	if primary := store.Interfaces.Get(r, i.Interfaces[0]); primary != nil {
 		out.Set("aws:Ec2InstanceSourceVpc", primary.VPC)
-		out.Set("aws:Ec2InstanceSourcePrivateIPv4", primary.PrivateIP.String())
+		if !primary.IPv6Only() {
+			out.Set("aws:Ec2InstanceSourcePrivateIPv4", primary.PrivateIP.String())
+		}
 	}
 }
 

@@ -174,6 +174,8 @@ func (a *API) associateAddress(c *action.Call, in *gen.AssociateAddressRequest) 
 	switch {
 	case eni.LAN != "":
 		return nil, NoPublicAddressOnLAN()
+	case eni.IPv6Only():
+		return nil, NoIPv4Block("An Elastic IP address", eni.Subnet)
 	case !slices.Contains(eni.PrivateIPs(), private):
 		return nil, apierr.New("InvalidParameterValue", "The private address %s is not assigned to network interface '%s'.", private, eni.ID)
 	case gatewayOf(c, eni.VPC) == nil:

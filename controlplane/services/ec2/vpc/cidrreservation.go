@@ -50,6 +50,8 @@ func (a *API) createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrRese
 		if err := a.checkIPv6Reservation(c, s, block, *in.ReservationType); err != nil {
 			return nil, err
 		}
+	} else if s.IPv6Only() {
+		return nil, NoIPv4Block("An IPv4 CIDR", s.ID)
 	} else if !encloses(s.CIDR, block) {
 		return nil, apierr.New("InvalidParameterValue", "The CIDR %s is not within the subnet's CIDR %s.", block, s.CIDR)
 	}

@@ -93,8 +93,11 @@ type heldAddress struct {
 	elastic         model.ElasticIP // the zero row if the public address is none
 }
 
-// heldAddresses are an interface's addresses, the primary one first.
+// heldAddresses are an interface's IPv4 addresses, the primary one first.
 func heldAddresses(r store.Reader, i *model.Interface) []heldAddress {
+	if i.IPv6Only() {
+		return nil
+	}
 	v := store.VPCs.Get(r, i.VPC)
 	named := v != nil && v.DNSHostnames
 	out := []heldAddress{{private: i.PrivateIP, public: i.PublicIP, primary: true, region: i.Region, named: named}}
@@ -220,8 +223,11 @@ func interfaceStatus(i *model.Interface) string {
 	return "in-use"
 }
 
-// privateName is the private DNS name of an interface, in full.
+// privateName is the private DNS name of an interface, in full. It is empty in an IPv6-only subnet.
 func privateName(i *model.Interface) string {
+	if i.IPv6Only() {
+		return ""
+	}
 	return model.PrivateHostname(i.PrivateIP) + "." + model.PrivateDomain(i.Region)
 }
 
@@ -244,10 +250,11 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 		InterfaceType:      new(interfaceType(i)),
 		Ipv6Addresses:      toInterfaceIPv6(i),
 		Ipv6Address:        FirstIPv6(i),
+		Ipv6Native:         ptr.NonZero(i.IPv6Only()),
 		MacAddress:         &i.MAC,
 		OutpostArn:         ptr.NonZero(OutpostOf(r, i)),
-		PrivateDnsName:     new(privateName(i)),
-		PrivateIpAddress:   new(i.PrivateIP.String()),
+		PrivateDnsName:     ptr.NonZero(privateName(i)),
+		PrivateIpAddress:   privateAddressText(i),
 		RequesterId:        requesterID(i),
 		RequesterManaged:   new(IsRequesterManaged(i)),
 		SourceDestCheck:    &i.SourceDestCheck,
@@ -265,7 +272,9 @@ func toInterface(r store.Reader, i *model.Interface) *gen.NetworkInterface {
 			Association: x.association(), Primary: new(x.primary), PrivateDnsName: new(x.privateName()), PrivateIpAddress: new(x.private.String()),
 		})
 	}
-	out.Association = out.PrivateIpAddresses[0].Association
+	if !i.IPv6Only() {
+		out.Association = out.PrivateIpAddresses[0].Association
+	}
 	return out
 }
 
@@ -304,8 +313,8 @@ func ToInstanceInterface(r store.Reader, i *model.Interface) *gen.InstanceNetwor
 		InterfaceType:      new(interfaceType(i)),
 		Ipv6Addresses:      toInstanceIPv6(i),
 		MacAddress:         &i.MAC,
-		PrivateDnsName:     new(privateName(i)),
-		PrivateIpAddress:   new(i.PrivateIP.String()),
+		PrivateDnsName:     ptr.NonZero(privateName(i)),
+		PrivateIpAddress:   privateAddressText(i),
 		SourceDestCheck:    &i.SourceDestCheck,
 		Status:             new("in-use"),
 
@@ -329,7 +338,9 @@ func ToInstanceInterface(r store.Reader, i *model.Interface) *gen.InstanceNetwor
 		}
 		out.PrivateIpAddresses = append(out.PrivateIpAddresses, shown)
 	}
-	out.Association = out.PrivateIpAddresses[0].Association
+	if !i.IPv6Only() {
+		out.Association = out.PrivateIpAddresses[0].Association
+	}
 	return out
 }
 
@@ -354,7 +365,7 @@ type InterfaceSpec struct {
 
 // CreateInterface creates a network interface with an address from its subnet.
 func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.Interface, error) {
-	addr, err := pickAddress(tx, s.Subnet, s.PrivateIP)
+	addr, err := primaryAddressFor(tx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -408,5 +419,8 @@ func macOf(eni string) string {
 
 // PublicDNSName returns the public DNS name of an interface's primary address, or "" if it has none.
 func PublicDNSName(r store.Reader, i *model.Interface) string {
+	if i.IPv6Only() {
+		return ""
+	}
 	return heldAddresses(r, i)[0].publicName()
 }

@@ -176,6 +176,9 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 	if err != nil {
 		return nil, err
 	}
+	if subnet.IPv6Only() {
+		return nil, NoIPv4Block("Private IPv4 addresses", subnet.ID)
+	}
 	more := ptr.Val(in.SecondaryPrivateIpAddressCount)
 	fresh := 0
 	for _, w := range wanted {
@@ -289,7 +292,7 @@ func (a *API) unassignPrivateIPAddresses(c *action.Call, in *gen.UnassignPrivate
 		return nil, err
 	}
 	for _, a := range gone {
-		if a == i.PrivateIP {
+		if a == i.IPv4() {
 			return nil, primaryAddress(a, i.ID)
 		}
 		if !slices.Contains(i.PrivateIPs(), a) {

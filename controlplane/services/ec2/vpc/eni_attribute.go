@@ -101,7 +101,10 @@ func (a *API) setAutoPublic(c *action.Call, i *model.Interface, on bool) error {
 	if on && i.LAN != "" {
 		return NoPublicAddressOnLAN()
 	}
-	elastic := heldAddresses(c, i)[0].elastic.ID != ""
+	if on && i.IPv6Only() {
+		return NoIPv4Block("A public IPv4 address", i.Subnet)
+	}
+	elastic := !i.IPv6Only() && heldAddresses(c, i)[0].elastic.ID != ""
 	next := *i
 	next.AutoPublicIP = on
 	if !on && !elastic {

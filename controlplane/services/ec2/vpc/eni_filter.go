@@ -32,7 +32,7 @@ func InstanceFilters() map[string]func(InterfaceRow) []string {
 	all["network-interface.ipv6-address"] = interfaceIPv6Addresses
 	all["network-interface.ipv6-addresses.is-primary-ipv6"] = interfaceIPv6Primary
 	all["network-interface.ipv6-prefixes.ipv6-prefix"] = func(e InterfaceRow) []string { return kit.Map(e.Row.IPv6Prefixes, netip.Prefix.String) }
-	all["network-interface.ipv6-native"] = resource.ConstantValue[InterfaceRow]("false")
+	all["network-interface.ipv6-native"] = func(e InterfaceRow) []string { return resource.BoolValue(e.Row.IPv6Only()) }
 	all["network-interface.tag-key"] = func(e InterfaceRow) []string { return slices.Collect(maps.Keys(e.Row.Tags)) }
 	all["network-interface.tag-value"] = func(e InterfaceRow) []string { return slices.Collect(maps.Values(e.Row.Tags)) }
 	return all

@@ -217,6 +217,9 @@ func unassignIPv6Addresses(c *action.Call, in *gen.UnassignIpv6AddressesRequest)
 	if IPv6Count(i)-IPv6Count(&next) != gone.Total() {
 		return nil, apierr.New("InvalidParameterValue", "Some of the specified addresses or prefixes are not assigned to interface %s", i.ID)
 	}
+	if i.IPv6Only() && len(next.IPv6) == 0 {
+		return nil, needsIPv6Address(i.Subnet)
+	}
 	if i.PrimaryIPv6 && slices.Contains(gone.Addresses, i.IPv6[0].IP) {
 		if i.Instance != "" {
 			return nil, apierr.New("InvalidParameterValue", "The address %s is the primary IPv6 address of network interface '%s', "+

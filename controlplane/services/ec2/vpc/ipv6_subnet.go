@@ -21,11 +21,6 @@ func registerSubnetIPv6(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DisassociateSubnetCidrBlock", Resource: "subnet", Mutates: true}, disassociateSubnetBlock)
 }
 
-func noIPv6OnlySubnets() error {
-	return apierr.New("Unsupported", "The requested configuration is currently not supported: IPv6-only subnets (Ipv6Native). "+
-		"Give the subnet both an IPv4 and an IPv6 CIDR block.")
-}
-
 // NoIPv6Block returns the error for a setting that needs a subnet with an IPv6 block.
 func NoIPv6Block(what, subnet string) error {
 	return apierr.New("InvalidParameterValue", "%s cannot be used, because the subnet '%s' has no IPv6 CIDR block. "+
@@ -94,6 +89,9 @@ func disassociateSubnetBlock(c *action.Call, in *gen.DisassociateSubnetCidrBlock
 	if s == nil {
 		return nil, apierr.New("InvalidSubnetCidrBlockAssociationID.NotFound",
 			"The subnet CIDR block with association ID %s does not exist", apierr.Clip(*in.AssociationId))
+	}
+	if s.IPv6Only() {
+		return nil, apierr.New("OperationNotPermitted", "The block cannot be disassociated, because the subnet '%s' is IPv6-only. Delete the subnet.", s.ID)
 	}
 	if user := ipv6UserOf(c, s); user != "" {
 		return nil, apierr.New("InvalidCidrBlock.InUse", "The IPv6 CIDR block %s of subnet %s is in use by %s.", s.IPv6.CIDR, s.ID, user)

@@ -212,6 +212,9 @@ func (a *API) resolveRoute(c *action.Call, t *model.RouteTable, q routeRequest) 
 	if r.Target, err = resolveTarget(c, t, named); err != nil {
 		return r, err
 	}
+	if i := store.Interfaces.Get(c, r.Target); i.IPv6Only() && !r.IPv6Only() && !isIPv6List(c, r.PrefixList) {
+		return r, NoIPv4Block("An IPv4 route to "+i.ID, i.Subnet)
+	}
 	return r, checkInside(c, t, r)
 }
 

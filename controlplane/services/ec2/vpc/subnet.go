@@ -32,7 +32,7 @@ var subnetListing = resource.Subnets.ListingWithReader("DescribeSubnets", wire.P
 	"default-for-az":             subnetDefault,
 	"defaultForAz":               subnetDefault,
 	"enable-dns64":               func(s subnetRow) []string { return resource.BoolValue(s.Row.DNS64) },
-	"ipv6-native":                resource.ConstantValue[subnetRow]("false"),
+	"ipv6-native":                func(s subnetRow) []string { return resource.BoolValue(s.Row.IPv6Only()) },
 	"map-public-ip-on-launch":    func(s subnetRow) []string { return resource.BoolValue(s.Row.MapPublicIP) },
 	"owner-id":                   func(s subnetRow) []string { return resource.StringValue(s.Row.Account) },
 	"state":                      resource.ConstantValue[subnetRow]("available"),
@@ -78,7 +78,7 @@ func toSubnet(s subnetRow) *gen.Subnet {
 		AvailabilityZone:            &s.Row.Zone,
 		AvailabilityZoneId:          new(model.ZoneID(s.Row.Zone)),
 		AvailableIpAddressCount:     new(int64(CountFreeAddresses(s.Reader, s.Row))),
-		CidrBlock:                   new(s.Row.CIDR.String()),
+		CidrBlock:                   prefixText(s.Row.CIDR),
 		DefaultForAz:                &s.Row.Default,
 		MapPublicIpOnLaunch:         &s.Row.MapPublicIP,
 		BlockPublicAccessStates:     toBlockStates(s.Reader, s.Row.Owned, s.Row.VPC, s.Row.ID),
@@ -87,7 +87,7 @@ func toSubnet(s subnetRow) *gen.Subnet {
 		EnableLniAtDeviceIndex:      localDeviceIndex(s.Row),
 		AssignIpv6AddressOnCreation: &s.Row.AssignIPv6,
 		EnableDns64:                 &s.Row.DNS64,
-		Ipv6Native:                  new(false),
+		Ipv6Native:                  new(s.Row.IPv6Only()),
 		Ipv6CidrBlockAssociationSet: toSubnetBlocks(s),
 		PrivateDnsNameOptionsOnLaunch: &gen.PrivateDnsNameOptionsOnLaunch{
 			HostnameType:                    new(HostnameType(s.Row)),
@@ -123,8 +123,11 @@ func reserved(cidr netip.Prefix, a netip.Addr) bool {
 	return n < reservedFirst || n >= subnetSize(cidr)-reservedLast
 }
 
-// CountFreeAddresses returns the number of addresses that a subnet can still assign.
+// CountFreeAddresses returns the number of IPv4 addresses that a subnet can still assign.
 func CountFreeAddresses(r store.Reader, s *model.Subnet) int {
+	if s.IPv6Only() {
+		return 0
+	}
 	free := int(subnetSize(s.CIDR)) - reservedFirst - reservedLast
 	return max(free-store.Interfaces.Count(r, "address", store.Key(s.ID, "")), 0)
 }

@@ -19,7 +19,7 @@ import (
 )
 
 func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6-only subnets, no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
 	wire.Check(r, "CreateSubnet", checkCreateSubnet)
 	wire.Handle(r, wire.Spec{Name: "DeleteSubnet", Resource: "subnet", Mutates: true}, a.deleteSubnet)
 	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true,
@@ -27,18 +27,13 @@ func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
 }
 
 func checkCreateSubnet(in *gen.CreateSubnetRequest) error {
-	switch {
-	case ptr.Val(in.Ipv6Native):
-		return noIPv6OnlySubnets()
-	case in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil:
+	if in.Ipv4IpamPoolId != nil || in.Ipv4NetmaskLength != nil || in.Ipv6IpamPoolId != nil || in.Ipv6NetmaskLength != nil {
 		return noIPAM()
-	case in.CidrBlock == nil:
-		return resource.MissingParameter("cidrBlock")
 	}
-	if err := resource.CheckOneZone(in.AvailabilityZone, in.AvailabilityZoneId); err != nil {
+	if err := checkSubnetBlocks(in, ptr.Val(in.Ipv6Native)); err != nil {
 		return err
 	}
-	if _, err := parseBlock("cidrBlock", *in.CidrBlock); err != nil {
+	if err := resource.CheckOneZone(in.AvailabilityZone, in.AvailabilityZoneId); err != nil {
 		return err
 	}
 	return resource.CheckTagSpecs(in.TagSpecifications, "subnet")
@@ -52,17 +47,12 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	if err != nil {
 		return nil, err
 	}
-	block, err := parseBlock("cidrBlock", *in.CidrBlock)
-	if err != nil {
-		return nil, err
-	}
 	others := slices.Collect(store.Subnets.By(c, "vpc", v.ID))
-	within := func(p netip.Prefix) bool { return p.Contains(block.Addr()) && p.Bits() <= block.Bits() }
-	switch {
-	case !sized(block) || !slices.ContainsFunc(v.CIDRs(), within):
-		return nil, apierr.New("InvalidSubnet.Range", "The CIDR '%s' is invalid.", block)
-	case slices.ContainsFunc(others, func(s *model.Subnet) bool { return s.CIDR.Overlaps(block) }):
-		return nil, apierr.New("InvalidSubnet.Conflict", "The CIDR '%s' conflicts with another subnet", block)
+	var block netip.Prefix
+	if in.CidrBlock != nil {
+		if block, err = newIPv4Block(v, others, *in.CidrBlock); err != nil {
+			return nil, err
+		}
 	}
 	if err := a.cloud.CheckQuota(c, quotaSubnets, len(others), 1); err != nil {
 		return nil, err
@@ -81,6 +71,9 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 			return nil, err
 		}
 	}
+	if s.IPv6Only() {
+		s.AssignIPv6, s.Hostname, s.AAAARecord = true, model.NameByResource, true
+	}
 	if err := a.placeOnOutpost(c, in, s); err != nil {
 		return nil, err
 	}
@@ -89,6 +82,20 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	}
 	c.Made = s.ID
 	return &gen.CreateSubnetResult{Subnet: toSubnet(subnetRow{Row: store.Subnets.Get(c, s.ID), Reader: c})}, nil
+}
+
+// newIPv4Block reads the IPv4 block of a new subnet, and checks that it is free in the VPC.
+func newIPv4Block(v *model.VPC, others []*model.Subnet, cidr string) (netip.Prefix, error) {
+	block, err := parseBlock("cidrBlock", cidr)
+	switch {
+	case err != nil:
+		return block, err
+	case !sized(block) || !slices.ContainsFunc(v.CIDRs(), func(p netip.Prefix) bool { return encloses(p, block) }):
+		return block, apierr.New("InvalidSubnet.Range", "The CIDR '%s' is invalid.", block)
+	case slices.ContainsFunc(others, func(s *model.Subnet) bool { return s.CIDR.Overlaps(block) }):
+		return block, apierr.New("InvalidSubnet.Conflict", "The CIDR '%s' conflicts with another subnet", block)
+	}
+	return block, nil
 }
 
 // subnetZone is the zone of a new subnet: the one that the request names, or the one in
@@ -187,6 +194,9 @@ func (a *API) modifySubnetAttribute(c *action.Call, in *gen.ModifySubnetAttribut
 		return nil, apierr.New("MissingParameter", "The request must contain an attribute of the subnet")
 	case asked > 1:
 		return nil, apierr.New("InvalidParameterCombination", "Only one attribute can be modified at a time")
+	}
+	if err := checkIPv6OnlyAttributes(&next); err != nil {
+		return nil, err
 	}
 	return &gen.ModifySubnetAttributeResult{}, store.Subnets.Put(c.Tx, &next)
 }

@@ -27,7 +27,8 @@ func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6-only subnets"}, a.createDefaultSubnet)
 	wire.Check(r, "CreateDefaultSubnet", func(in *gen.CreateDefaultSubnetRequest) error {
 		if ptr.Val(in.Ipv6Native) {
-			return noIPv6OnlySubnets()
+			return apierr.New("Unsupported", "The requested configuration is currently not supported: a default subnet cannot be "+
+				"IPv6-only (Ipv6Native). Use CreateSubnet.")
 		}
 		return resource.RequireOneZone(in.AvailabilityZone, in.AvailabilityZoneId)
 	})
