@@ -10,6 +10,9 @@ export const ipv6Associations = (n: Node): Node[] => n.list("ipv6CidrBlockAssoci
 
 export const ipv6BlocksOf = (n: Node): string[] => ipv6Associations(n).map((a) => a.text("ipv6CidrBlock"));
 
+/** The block by which a VPC or subnet is known: its IPv4 block, or the IPv6 block of an IPv6-only subnet. */
+export const mainBlockOf = (n: Node): string => n.text("cidrBlock") || (ipv6BlocksOf(n)[0] ?? "");
+
 /** The first four groups of a block as numbers. The API writes blocks in their shortest form. */
 function groupsOf(block: string): number[] {
   const groups = (block.split("::")[0] ?? "").split(":").map((g) => parseInt(g, 16));
@@ -54,3 +57,12 @@ export async function createEgressGateway(region: string, name: string, vpc: str
 /** Whether a VPC has an IPv6 block. A user who may not list VPCs is not told that it has none. */
 export const isDualStack = (region: string, vpc: string): Promise<boolean> =>
   describe(region, "vpc", { "vpc-id": vpc }).then((all) => all.some((v) => ipv6BlocksOf(v.node).length > 0), () => true);
+
+/** Adds an inbound rule for an IPv6 source to a security group. */
+export function allowIPv6(region: string, group: string, p: { protocol: string; from: number; to: number }, source: string): Promise<Node> {
+  const rule = "IpPermissions.1.";
+  return ec2(region, "AuthorizeSecurityGroupIngress", {
+    GroupId: group, [`${rule}IpProtocol`]: p.protocol === "icmp" ? "icmpv6" : p.protocol, [`${rule}FromPort`]: p.from, [`${rule}ToPort`]: p.to,
+    [`${rule}Ipv6Ranges.1.CidrIpv6`]: source,
+  });
+}

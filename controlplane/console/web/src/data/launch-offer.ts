@@ -3,6 +3,7 @@ import { ec2, type Node } from "./api.ts";
 import { offeredArchitectures } from "./architectures.ts";
 import { isoSnapshotOf } from "./images.ts";
 import { listProfiles, type Profile } from "./instance-settings.ts";
+import { mainBlockOf } from "./ipv6.ts";
 import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
 import { listSizes, type Needs, type Size } from "./sizes.ts";
@@ -27,6 +28,7 @@ export interface Subnet {
   readonly publicAddresses: boolean;
   /** The subnet has an IPv6 block, and it assigns an IPv6 address by default. */
   readonly dualStack: boolean;
+  readonly ipv6Only: boolean;
   readonly assignsIPv6: boolean;
   /** The ARN of the subnet's LAN, and the device index at which its interfaces are on that LAN. Both can be empty. */
   readonly outpost: string;
@@ -67,9 +69,10 @@ const imageOf = (n: Node): Image => ({
 });
 
 const subnetOf = (n: Node): Subnet => ({
-  id: n.text("subnetId"), name: n.tags()["Name"] ?? n.text("cidrBlock"), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
+  id: n.text("subnetId"), name: n.tags()["Name"] ?? mainBlockOf(n), zone: n.text("availabilityZone"), vpc: n.text("vpcId"),
   isDefault: n.text("defaultForAz") === "true", publicAddresses: n.text("mapPublicIpOnLaunch") === "true",
-  dualStack: n.list("ipv6CidrBlockAssociationSet").length > 0, assignsIPv6: n.text("assignIpv6AddressOnCreation") === "true",
+  dualStack: n.list("ipv6CidrBlockAssociationSet").length > 0 && n.text("cidrBlock") !== "",
+  ipv6Only: n.text("ipv6Native") === "true", assignsIPv6: n.text("assignIpv6AddressOnCreation") === "true",
   outpost: n.text("outpostArn"), localIndex: n.text("enableLniAtDeviceIndex"),
 });
 

@@ -3,6 +3,7 @@ import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { about, ec2, messageOf, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { allowIPv6 } from "./ipv6.ts";
 import { devicesTag } from "./devices.ts";
 import { createGroup, discardGroup } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
@@ -38,7 +39,7 @@ export interface Resolved { readonly order: Order; readonly size: Size | null; r
 export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
   const name = d.name.trim(), count = Math.min(100, Math.max(1, Math.floor(Number(d.count)) || 1));
   const slug = name.replace(/[^\w.-]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 100) || "console";
-  const vpc = subnetOf(d, offer)?.vpc ?? "";
+  const vpc = subnetOf(d, offer)?.vpc ?? "", ipv6Only = subnetOf(d, offer)?.ipv6Only === true;
   const size = sizeFor(d, offer.sizes, needsOf(d, offer));
   const ports = d.ownGroup ? parsePorts(`${d.ssh ? portSpec(sshPort) : ""}, ${d.ports}`) : [];
   const addsKey = d.key === newKey || d.key === pastedKey;
@@ -50,7 +51,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     tags: d.devices.length === 0 ? {} : { [devicesTag]: d.devices.join(",") },
     numbering: count > 1 && name !== "" ? numberingOf(name) : null,
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
-    newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports } : null,
+    newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports, ipv6Only } : null,
     root: { device: offer.images.find((i) => i.id === d.image)?.rootDevice ?? "", size: Number(d.disk) || 0 },
     ipv6Count: d.ipv6 === null || lan !== null || subnetOf(d, offer)?.dualStack !== true ? null : Number(d.ipv6),
     lan, ...(lan?.only === true ? { groups: [], newGroup: null } : {}),
@@ -82,7 +83,8 @@ async function createLaunchGroup(region: string, g: NonNullable<Order["newGroup"
   const id = await createGroup(region, { name: g.name.replace(/\w+$/, randomHex(3)), vpc: g.vpc, ssh: false });
   try {
     for (const p of g.ports) {
-      await ec2(region, "AuthorizeSecurityGroupIngress", { GroupId: id, IpProtocol: p.protocol, FromPort: p.from, ToPort: p.to, CidrIp: anywhere });
+      if (g.ipv6Only) await allowIPv6(region, id, p, "::/0");
+      else await ec2(region, "AuthorizeSecurityGroupIngress", { GroupId: id, IpProtocol: p.protocol, FromPort: p.from, ToPort: p.to, CidrIp: anywhere });
     }
   } catch (e) {
     await discardGroup(region, id);
@@ -122,7 +124,7 @@ export class Launcher {
 
   private async runInGroup(region: string, o: Order): Promise<string[]> {
     if (o.newGroup === null) return this.run(region, o, o.groups);
-    const settings = JSON.stringify([o.newGroup.vpc, o.newGroup.ports]);
+    const settings = JSON.stringify([o.newGroup.vpc, o.newGroup.ports, o.newGroup.ipv6Only]);
     const id = this.leftover?.settings === settings ? this.leftover.id : await createLaunchGroup(region, o.newGroup).catch((e: unknown) => {
       throw new Error(w.noGroup(messageOf(e)));
     });
@@ -172,5 +174,5 @@ function whoGroupsAdmit(d: Draft, offer: Offer, o: Order): string {
   }
   if (bySource.size === 0) return w.reach.nobody;
   const allows = w.reach.allows([...bySource].map(([who, ports]) => w.reach.rule(who, [...ports])));
-  return subnet?.publicAddresses === false ? `${allows} ${w.reach.noPublicAddress}` : allows;
+  return subnet?.publicAddresses === false && !subnet.ipv6Only ? `${allows} ${w.reach.noPublicAddress}` : allows;
 }

@@ -63,14 +63,15 @@ export async function networksOf(region: string): Promise<readonly Vpc[]> {
   for (const g of gateways.list("internetGatewaySet")) name(g.text("internetGatewayId"), g);
   for (const n of nats.list("natGatewaySet")) name(n.text("natGatewayId"), n);
   for (const p of peerings.list("vpcPeeringConnectionSet")) name(p.text("vpcPeeringConnectionId"), p);
-  for (const s of subnets.list("subnetSet")) called.set(s.text("subnetId"), s.tags()["Name"] ?? s.text("cidrBlock"));
+  for (const s of subnets.list("subnetSet")) called.set(s.text("subnetId"), s.tags()["Name"] ?? (s.text("cidrBlock") || ipv6Of(s)));
   const wayOf = (id: string): Way => ({ id, name: called.get(id) || id, kind: w.ways[id.split("-")[0] as keyof typeof w.ways] ?? "" });
   const all = tables.list("routeTableSet");
   return vpcs.list("vpcSet").map((v) => {
     const id = v.text("vpcId"), own = all.filter((t) => t.text("vpcId") === id);
     const main = own.find((t) => t.list("associationSet").some((a) => a.text("main") === "true"));
     const inside = subnets.list("subnetSet").filter((s) => s.text("vpcId") === id).map((s): Subnet => ({
-      id: s.text("subnetId"), name: s.tags()["Name"] ?? "", cidr: s.text("cidrBlock"), zone: s.text("availabilityZone"), free: s.text("availableIpAddressCount"),
+      id: s.text("subnetId"), name: s.tags()["Name"] ?? "", cidr: s.text("cidrBlock") || ipv6Of(s), zone: s.text("availabilityZone"),
+      free: s.text("ipv6Native") === "true" ? "" : s.text("availableIpAddressCount"),
       ipv6: ipv6Of(s),
       ...routesOf(own.find((t) => t.list("associationSet").some((a) => a.text("subnetId") === s.text("subnetId"))) ?? main, ipv6Of(s) !== ""),
     }));

@@ -1,6 +1,7 @@
 /** A packet's way, by EC2's reachability analysis. */
 import { asOneAction, done, ec2, sleep, type Node } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
+import { allowIPv6 } from "./ipv6.ts";
 import { groupToOpen } from "./groups.ts";
 import { quoted } from "./tools.ts";
 import { words } from "../words.ts";
@@ -22,7 +23,7 @@ const ports = (n: Node): string => {
   return from === "" ? "" : from === to ? `, ${w.portLabel.toLowerCase()} ${from}` : `, ${w.portLabel.toLowerCase()} ${from} to ${to}`;
 };
 
-const address = (text: string): string => text.replace(/\/32$/, "");
+const address = (text: string): string => text.replace(/\/(32|128)$/, "");
 
 function hopOf(h: Node, first: boolean, called: (id: string) => string): Hop {
   const id = h.text("component", "id"), name = h.text("component", "name") || called(id);
@@ -103,5 +104,12 @@ export async function gatewayOf(region: string, vpc: string): Promise<string> {
 }
 
 /** Lets one sender in, and no other. */
-export const letIn = (to: Instance, from: Instance | null, protocol: string, port: string): Promise<Node> =>
-  ec2(to.region, "AuthorizeSecurityGroupIngress", { GroupId: groupToOpen(to), IpProtocol: protocol, FromPort: protocol === "icmp" ? -1 : port, ToPort: protocol === "icmp" ? -1 : port, CidrIp: from === null ? "0.0.0.0/0" : `${from.address}/32` });
+export function letIn(to: Instance, from: Instance | null, protocol: string, port: string): Promise<Node> {
+  const GroupId = groupToOpen(to), number = protocol === "icmp" ? -1 : Number(port);
+  if (to.address !== "" && from?.address !== "") {
+    const CidrIp = from === null ? "0.0.0.0/0" : `${from.address}/32`;
+    return ec2(to.region, "AuthorizeSecurityGroupIngress", { GroupId, IpProtocol: protocol, FromPort: number, ToPort: number, CidrIp });
+  }
+  // One end is in an IPv6-only subnet.
+  return allowIPv6(to.region, GroupId, { protocol, from: number, to: number }, from === null ? "::/0" : `${from.ipv6}/128`);
+}

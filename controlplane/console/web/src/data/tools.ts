@@ -15,7 +15,7 @@ export interface Order {
   readonly lan: LANOrder | null;
   readonly groups: readonly string[];
   /** The security group to create first, if any. */
-  readonly newGroup: { readonly name: string; readonly vpc: string; readonly ports: readonly Ports[] } | null;
+  readonly newGroup: { readonly name: string; readonly vpc: string; readonly ports: readonly Ports[]; readonly ipv6Only: boolean } | null;
   readonly profile: string;
   readonly data: string;
   readonly name: string;
@@ -41,25 +41,31 @@ const disks = (o: Order): string => py([{ DeviceName: o.root.device, Ebs: { Volu
 /** The IDs of a launch's groups. `created` is the tool's expression for the ID of the new group. */
 const groupIDs = (o: Order, created: string, write: (id: string) => string): string[] => [...(o.newGroup === null ? [] : [created]), ...o.groups.map(write)];
 
+const ipv6Permissions = (p: Ports): string =>
+  JSON.stringify([{ IpProtocol: p.protocol, FromPort: p.from, ToPort: p.to, Ipv6Ranges: [{ CidrIpv6: "::/0" }] }]);
+
 const shellGroup = ({ newGroup: g }: Order): string => (g === null ? "" : lines("", [
   `group=$(aws ec2 create-security-group \\\n  --group-name ${g.name} \\\n  --description ${quoted(groupDescription)} \\\n  `,
   g.vpc !== "" && `--vpc-id ${g.vpc} \\\n  `, "--query GroupId --output text)\n",
-  ...g.ports.map((p) =>
-    `aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" --protocol ${p.protocol} \\\n  --port ${portText(p)} --cidr 0.0.0.0/0\n`),
+  ...g.ports.map((p) => g.ipv6Only
+    ? `aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" \\\n  --ip-permissions '${ipv6Permissions(p)}'\n`
+    : `aws ec2 authorize-security-group-ingress \\\n  --group-id "$group" --protocol ${p.protocol} \\\n  --port ${portText(p)} --cidr 0.0.0.0/0\n`),
 ]));
 
-const hclRule = (kind: string, protocol: string, from: number, to: number): string =>
-  `${lines("\n    ", [`${kind} {`, `protocol = "${protocol}"`, `from_port = ${from}`, `to_port = ${to}`, 'cidr_blocks = ["0.0.0.0/0"]'])}\n  }`;
+const hclAnywhere = (ipv6: boolean): string => (ipv6 ? 'ipv6_cidr_blocks = ["::/0"]' : 'cidr_blocks = ["0.0.0.0/0"]');
+const hclRule = (kind: string, protocol: string, from: number, to: number, ipv6: boolean): string =>
+  `${lines("\n    ", [`${kind} {`, `protocol = "${protocol}"`, `from_port = ${from}`, `to_port = ${to}`, hclAnywhere(ipv6)])}\n  }`;
 const hclGroup = ({ newGroup: g }: Order): string => (g === null ? "" : `${lines("\n  ", [
   'resource "aws_security_group" "this" {', `name = ${hcl(g.name)}`, g.vpc !== "" && `vpc_id = ${hcl(g.vpc)}`,
-  ...g.ports.map((p) => hclRule("ingress", p.protocol, p.from, p.to)), hclRule("egress", "-1", 0, 0),
+  ...g.ports.map((p) => hclRule("ingress", p.protocol, p.from, p.to, g.ipv6Only)), hclRule("egress", "-1", 0, 0, g.ipv6Only),
 ])}\n}\n`);
 
 const pyGroup = ({ newGroup: g }: Order): string => (g === null ? "" : lines("", [
   `group = ec2.create_security_group(\n  GroupName=${py(g.name)},\n  Description=${py(groupDescription)}`,
   g.vpc !== "" && `,\n  VpcId=${py(g.vpc)}`, ')["GroupId"]\n',
-  ...g.ports.map((p) =>
-    `ec2.authorize_security_group_ingress(\n  GroupId=group, IpProtocol="${p.protocol}",\n  FromPort=${p.from}, ToPort=${p.to}, CidrIp="0.0.0.0/0")\n`),
+  ...g.ports.map((p) => g.ipv6Only
+    ? `ec2.authorize_security_group_ingress(\n  GroupId=group,\n  IpPermissions=${ipv6Permissions(p)})\n`
+    : `ec2.authorize_security_group_ingress(\n  GroupId=group, IpProtocol="${p.protocol}",\n  FromPort=${p.from}, ToPort=${p.to}, CidrIp="0.0.0.0/0")\n`),
 ]));
 
 const hasGroups = (o: Order): boolean => o.newGroup !== null || o.groups.length > 0;

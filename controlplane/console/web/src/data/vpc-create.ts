@@ -9,6 +9,7 @@ import { describe, tagged, type Resource } from "./resources.ts";
 
 export interface VpcOrder {
   readonly name: string;
+  /** Empty for an IPv6-only subnet. */
   readonly cidr: string;
   readonly zones: readonly string[];
   readonly public: boolean;
@@ -19,6 +20,7 @@ export interface VpcOrder {
 
 export interface NewSubnet {
   readonly name: string;
+  /** Empty for an IPv6-only subnet. */
   readonly cidr: string;
   readonly zone: string;
   readonly public: boolean;
@@ -69,7 +71,8 @@ export function planSubnets(o: VpcOrder): NewSubnet[] {
 export async function createSubnet(region: string, vpc: string, s: NewSubnet, table: string, work: Work): Promise<string> {
   work.progress(net.creating(`${net.kinds.subnet} ${s.name || s.cidr}`));
   const Ipv6CidrBlock = s.ipv6 ? await freeSubnetIPv6Block(region, vpc) : undefined;
-  const params = { VpcId: vpc, CidrBlock: s.cidr, Ipv6CidrBlock, AvailabilityZone: s.zone, ...tagged("subnet", { Name: s.name }) };
+  const ipv4 = s.cidr === "" ? { Ipv6Native: true } : { CidrBlock: s.cidr };
+  const params = { VpcId: vpc, ...ipv4, Ipv6CidrBlock, AvailabilityZone: s.zone, ...tagged("subnet", { Name: s.name }) };
   const id = (await ec2(region, "CreateSubnet", params)).text("subnet", "subnetId");
   work.undo(id, () => ec2(region, "DeleteSubnet", { SubnetId: id }));
   if (s.public) await ec2(region, "ModifySubnetAttribute", { SubnetId: id, "MapPublicIpOnLaunch.Value": true });

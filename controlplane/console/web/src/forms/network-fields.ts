@@ -1,6 +1,7 @@
 /** Fields and choices that several network forms share. */
 import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
+import { mainBlockOf } from "../data/ipv6.ts";
 import { describe, type Kind, type Resource } from "../data/resources.ts";
 import type { Choice, FormField, Values } from "../parts/form.ts";
 import { net } from "../words/network.ts";
@@ -10,7 +11,7 @@ export const byLabel = (choices: readonly Choice[]): Choice[] => choices.toSorte
 
 /** A resource as a choice, with what distinguishes it from others of the same name. */
 export function choiceOf(r: Resource): Choice {
-  const cidr = r.node.text("cidrBlock"), zone = r.node.text("availabilityZone");
+  const cidr = mainBlockOf(r.node), zone = r.node.text("availabilityZone");
   if (r.kind === "subnet") return { value: r.id, label: r.name === "" ? `${cidr} (${zone})` : `${r.name} (${cidr}, ${zone})` };
   const detail = r.kind === "vpc" ? cidr : r.kind === "group" || r.label === r.id ? "" : r.id;
   return { value: r.id, label: detail === "" ? r.label : `${r.label} (${detail})` };
@@ -23,7 +24,7 @@ export const choicesInVpc = async (region: string, kind: Kind, vpc: string): Pro
 export async function instanceChoices(wanted: (i: Instance) => boolean): Promise<Choice[]> {
   await cloud.whole();
   const instances = [...cloud.instances.values()].filter((i) => i.state !== "terminated" && wanted(i));
-  return byLabel(instances.map((i) => ({ value: i.id, label: `${i.name || i.id} (${i.address})` })));
+  return byLabel(instances.map((i) => ({ value: i.id, label: `${i.name || i.id} (${i.address || i.ipv6})` })));
 }
 
 export const zonesOf = async (region: string): Promise<string[]> =>

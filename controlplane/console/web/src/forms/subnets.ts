@@ -1,11 +1,11 @@
 /** Forms that create, edit and delete a subnet. */
 import { ec2, type Node } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
-import { ipv6BlocksOf, setAssignIPv6, setSubnetIPv6 } from "../data/ipv6.ts";
+import { ipv6BlocksOf, mainBlockOf, setAssignIPv6, setSubnetIPv6 } from "../data/ipv6.ts";
 import { describe, rename, type Resource } from "../data/resources.ts";
 import { createSubnet, suggestSubnetBlock } from "../data/vpc-create.ts";
 import { ownerOf, refuseIfUsed } from "../data/vpc-delete.ts";
-import { choicesOf, type Form } from "../parts/form.ts";
+import { choicesOf, type Form, type Values } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
@@ -15,6 +15,8 @@ const w = net.subnet;
 
 const mainTable = { value: "", label: w.mainTable };
 
+const hasIPv4 = (v: Values): boolean => !v.checked("ipv6Only");
+
 export const createSubnetForm: Form = {
   action: w.create,
   regional: true,
@@ -22,17 +24,18 @@ export const createSubnetForm: Form = {
     nameField(),
     vpcField,
     { kind: "select", name: "zone", label: w.zone, choices: async (v) => choicesOf(await zonesOf(v.region)) },
-    { kind: "text", name: "cidr", label: net.cidr, optional: true, help: w.cidrHelp },
+    { kind: "check", name: "ipv6Only", label: ipv6Words.subnet.only, help: ipv6Words.subnet.onlyHelp },
+    { kind: "text", name: "cidr", label: net.cidr, optional: true, help: w.cidrHelp, when: hasIPv4 },
     {
       kind: "select", name: "table", label: w.table, dependsOn: ["vpc"],
       choices: async (v) => [mainTable, ...(await choicesInVpc(v.region, "table", v.text("vpc")))],
     },
-    { kind: "check", name: "public", label: w.public, help: w.publicHelp },
-    { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp },
+    { kind: "check", name: "public", label: w.public, help: w.publicHelp, when: hasIPv4 },
+    { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp, when: hasIPv4 },
   ],
   run: async (v, work) => {
-    const cidr = v.text("cidr") === "" ? await suggestSubnetBlock(v.region, v.text("vpc")) : toCIDR(v.text("cidr"));
-    const subnet = { name: v.text("name"), cidr, zone: v.text("zone"), public: v.checked("public"), ipv6: v.checked("ipv6") };
+    const cidr = !hasIPv4(v) ? "" : v.text("cidr") === "" ? await suggestSubnetBlock(v.region, v.text("vpc")) : toCIDR(v.text("cidr"));
+    const subnet = { name: v.text("name"), cidr, zone: v.text("zone"), public: hasIPv4(v) && v.checked("public"), ipv6: !hasIPv4(v) || v.checked("ipv6") };
     await createSubnet(v.region, v.text("vpc"), subnet, v.text("table"), work);
   },
 };
@@ -69,7 +72,7 @@ export async function editSubnetForm(region: string, id: string): Promise<Form> 
   const subnet = await findSubnet(region, id), inVpc = { "vpc-id": subnet.node.text("vpcId") };
   const [tables, acls] = await Promise.all([describe(region, "table", inVpc), describe(region, "acl", inVpc)]);
   const table = associationOf(tables, id)?.id ?? "", acl = associationOf(acls, id)?.id ?? "";
-  const isPublic = subnet.node.text("mapPublicIpOnLaunch") === "true";
+  const isPublic = subnet.node.text("mapPublicIpOnLaunch") === "true", ipv4 = subnet.node.text("ipv6Native") !== "true";
   const ipv6 = ipv6BlocksOf(subnet.node).length > 0, assigns = subnet.node.text("assignIpv6AddressOnCreation") === "true";
   return {
     action: w.edit,
@@ -78,14 +81,15 @@ export async function editSubnetForm(region: string, id: string): Promise<Form> 
       nameField(subnet.name),
       { kind: "select", name: "table", label: w.table, initial: table, choices: [mainTable, ...byLabel(tables.map(choiceOf))] },
       { kind: "select", name: "acl", label: w.acl, initial: acl, choices: byLabel(acls.map(choiceOf)) },
-      { kind: "check", name: "public", label: w.public, help: w.publicHelp, initial: isPublic },
-      { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp, initial: ipv6 },
-      { kind: "check", name: "assigns", label: ipv6Words.subnet.assign, initial: assigns, when: (v) => v.checked("ipv6") },
+      { kind: "check", name: "public", label: w.public, help: w.publicHelp, initial: isPublic, when: () => ipv4 },
+      { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp, initial: ipv6, when: () => ipv4 },
+      { kind: "check", name: "assigns", label: ipv6Words.subnet.assign, initial: assigns, when: (v) => ipv4 && v.checked("ipv6") },
     ],
     run: async (v) => {
       await rename(subnet, v.text("name"));
       if (v.text("table") !== table) await setRouteTable(subnet, v.text("table"));
       if (v.text("acl") !== acl) await setACL(subnet, v.text("acl"));
+      if (!ipv4) return;
       if (v.checked("public") !== isPublic) await ec2(region, "ModifySubnetAttribute", { SubnetId: id, "MapPublicIpOnLaunch.Value": !isPublic });
       if (v.checked("ipv6") !== ipv6) await setSubnetIPv6(subnet, !ipv6);
       if (v.checked("ipv6") && v.checked("assigns") !== assigns) await setAssignIPv6(region, id, !assigns);
@@ -98,7 +102,7 @@ export async function deleteSubnetForm(region: string, id: string): Promise<Form
   const [subnet, interfaces] = await Promise.all([findSubnet(region, id), describe(region, "interface", { "subnet-id": id })]);
   refuseIfUsed(subnet, interfaces.map(ownerOf));
   return {
-    action: w.delete, danger: true, text: w.goes(subnet.label, subnet.node.text("cidrBlock")),
+    action: w.delete, danger: true, text: w.goes(subnet.label, mainBlockOf(subnet.node)),
     run: () => ec2(region, "DeleteSubnet", { SubnetId: id }),
   };
 }

@@ -77,7 +77,7 @@ const Single = ({ i }: { i: Instance }): VNode => (
   <li class="single">
     <Named i={i} />
     <span class="quiet cut p2">{i.type}</span>
-    <span class="cut">{i.publicAddress || i.address}</span>
+    <span class="cut">{i.publicAddress || i.address || i.ipv6}</span>
     {i.state === "running"
       ? <a class="num" href={`/instances/${i.id}`} aria-label={`${words.actions.console}: ${i.name || i.id}`}>{words.actions.console}</a>
       : <span class="num quiet">{states[i.state]}</span>}

@@ -38,7 +38,7 @@ export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
       <div class="head">
         <h1 class="row"><Mark is={i.state} /><span class="said">{states[i.state]}: </span><span class="cut" title={name}>{name}</span></h1>
         <span class="quiet">{i.type}{host !== undefined && <> on <a href="/hosts">{host.Name}</a></>}{i.state === "running" ? `, running for ${since(i.since)}` : `, ${states[i.state]}`}</span>
-        <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{!i.lanOnly && <>{i.address}<span class="faint">{w.inside}</span></>}</span>
+        <span class="row addresses">{i.publicAddress !== "" && <>{i.publicAddress}<span class="faint">{w.outside}</span></>}{!i.lanOnly && <>{i.address || i.ipv6}<span class="faint">{w.inside}</span></>}</span>
         <span class="push row wrap"><CopyActions i={i} /><Actions on={[i]} gone={toInstances} /></span>
       </div>
       <Jobs i={i} />

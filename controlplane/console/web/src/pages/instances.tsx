@@ -58,7 +58,7 @@ interface Column {
 const hostOf = (i: Instance): string => cloud.hosts.find((h) => h.ID === cloud.hostOf.get(i.id))?.Name ?? "";
 
 const columns: Readonly<Record<string, Column>> = {
-  name: { title: "Name", kind: "", text: (i) => i.name, cell: (i) => <><Named i={i} /><span class="sub">{i.address}{i.why !== "" && ` · ${i.why}`}</span></> },
+  name: { title: "Name", kind: "", text: (i) => i.name, cell: (i) => <><Named i={i} /><span class="sub">{i.address || i.ipv6}{i.why !== "" && ` · ${i.why}`}</span></> },
   screen: { title: "Screen", kind: "p2", text: () => "", cell: (i) => <Screenshot i={i} /> },
   id: { title: "ID", kind: "p4", text: (i) => i.id, cell: (i) => <span class="id">{i.id}</span> },
   up: {

@@ -13,7 +13,7 @@ function row(v: Vpc, s: Subnet): Thing {
   const targets = s.ways.map((id) => v.ways.find((x) => x.id === id)?.name ?? id).join(", ");
   return {
     id: s.id,
-    cells: [<Called name={s.name || s.id} id={s.cidr} />, `${s.cidr}${s.ipv6 && `, ${s.ipv6}`}`, s.free, targets || w.noWay, v.name, s.zone],
+    cells: [<Called name={s.name || s.id} id={s.cidr} />, ["", s.cidr].includes(s.ipv6) ? s.cidr : `${s.cidr}, ${s.ipv6}`, s.free, targets || w.noWay, v.name, s.zone],
     deeds: [formDeed(net.edit, () => editSubnetForm(v.region, s.id)), formDeed(net.delete, () => deleteSubnetForm(v.region, s.id))],
   };
 }

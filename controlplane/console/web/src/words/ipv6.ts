@@ -8,6 +8,8 @@ export const ipv6Words = {
   },
   subnet: {
     blockHelp: "Gives the subnet the next free /64 of its VPC.",
+    only: "IPv6 only",
+    onlyHelp: "Instances get no IPv4 address, and cannot reach IPv4 destinations.",
     assign: "Assign an IPv6 address on launch",
     noVpcBlock: "The VPC has no IPv6 block. Add one under Network, VPCs, Edit.",
     full: "The VPC has no free IPv6 block for another subnet.",
