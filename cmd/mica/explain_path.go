@@ -135,6 +135,9 @@ func direction(egress bool) string {
 
 // packetText shows the addresses of a packet, with its ports if it has any.
 func packetText(h model.Header) string {
+	if !h.Source.IsValid() && !h.Destination.IsValid() { // the path failed before it had a packet
+		return "no usable address"
+	}
 	if strings.HasPrefix(h.Protocol, "icmp") {
 		return fmt.Sprintf("%s > %s", h.Source, h.Destination)
 	}
