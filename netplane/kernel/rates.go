@@ -205,11 +205,17 @@ func (k *Kernel) redirect(link netlink.Link, l lead, state portState, namespace 
 	return err
 }
 
-// redirects lists the filters of a clsact hook that lead to shapers.
-func redirects(link netlink.Link) (found []netlink.Filter) {
+// redirects returns the indexes of the shapers that a clsact hook leads to. The kernel lists u32 filters of the same
+// priority under both directions, so each filter can appear twice.
+func redirects(link netlink.Link) map[int]bool {
+	found := map[int]bool{}
 	for _, parent := range []uint32{netlink.HANDLE_MIN_INGRESS, netlink.HANDLE_MIN_EGRESS} {
 		filters, _ := nlmsg.Retry(func() ([]netlink.Filter, error) { return netlink.FilterList(link, parent) }) // a port without the hook has none
-		found = append(found, only(filters, func(f netlink.Filter) bool { return f.Type() == "u32" })...)
+		for _, f := range filters {
+			if u, ok := f.(*netlink.U32); ok {
+				found[u.RedirIndex] = true
+			}
+		}
 	}
 	return found
 }
