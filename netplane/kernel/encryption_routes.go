@@ -16,8 +16,8 @@ import (
 // tunnelRulePriority puts the rules before those of VPN programs, which would take the packets elsewhere.
 const tunnelRulePriority = 90
 
-// tunnelProtocol protects the rules and routes from systemd-networkd. When it starts, it deletes those of every other
-// protocol, and the tunnels would then send in the clear.
+// tunnelProtocol protects the rules and routes from systemd-networkd. When it configures a link, it deletes those of every
+// other protocol, and the tunnels would then send in the clear.
 const tunnelProtocol = unix.RTPROT_KERNEL
 
 // A peer's route through WireGuard disappears with the device. Its unreachable route, which has the higher metric, then

@@ -181,24 +181,26 @@ func TestEncryptedTunnels(t *testing.T) {
 	})
 }
 
-// runNetworkd lets systemd-networkd manage eth0, with the address $0. Its own mounts hide the machine's configuration and state.
+// runNetworkd lets systemd-networkd manage the link "spare". Its own mounts hide the machine's configuration and state.
 const runNetworkd = `set -e
 mount -t tmpfs none /run
 mount -t tmpfs none /etc/systemd
 mount -o remount,bind,ro /sys
 mkdir /etc/systemd/network /run/systemd
-printf '[Match]\nName=eth0\n[Network]\nAddress=%s/24\n' "$0" > /etc/systemd/network/eth0.network
+printf '[Match]\nName=spare\n' > /etc/systemd/network/spare.network
 exec /lib/systemd/systemd-networkd`
 
 // startNetworkd runs systemd-networkd on host A until it has deleted the routing rules and routes that it considers foreign.
+// It does that whenever it configures a link.
 func (l *encryptedLab) startNetworkd(t *testing.T) {
 	testkit.NeedProgram(t, "unshare", "/lib/systemd/systemd-networkd")
 	l.a.onHost(func() {
 		must(t, run("sh", "-ec", "ip rule add priority 91 table 91; ip route add unreachable 192.168.91.0/24 table 91"))
-		networkd := exec.Command("unshare", "--mount", "sh", "-c", runNetworkd, l.a.host.Underlay.String())
+		networkd := exec.Command("unshare", "--mount", "sh", "-c", runNetworkd)
 		must(t, networkd.Start())
 		t.Cleanup(func() { _, _ = networkd.Process.Kill(), networkd.Wait() }) // it reports the signal
 		testkit.Wait(t, time.Minute, "systemd-networkd to delete a foreign rule and route", func() bool {
+			must(t, run("sh", "-c", "ip link del spare; ip link add spare type bridge; sleep 2"))
 			return run("sh", "-c", `test -z "$(ip rule show priority 91; ip route show table 91)"`) == nil
 		})
 	})
