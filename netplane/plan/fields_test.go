@@ -26,7 +26,7 @@ func TestEveryFieldOfAnInterfaceIsPlanned(t *testing.T) {
 	}
 	for n := range reflect.TypeFor[plan.Interface]().NumField() {
 		name := reflect.TypeFor[plan.Interface]().Field(n).Name
-		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" // these only qualify Connect
+		needsConnect := name == "Balancer" || name == "VPCEndpoint" || name == "DenyInternet6" || name == "ClientVPN" // these only qualify Connect
 		prepare := func(i reflect.Value) {
 			i.FieldByName("Connect").SetBool(needsConnect)
 			i.FieldByName("Balancer").SetBool(name == "DenyInternet6")
@@ -59,6 +59,10 @@ func change(t *testing.T, v reflect.Value) {
 		*p = nil
 	case *[]plan.PrivateAddress:
 		*p = append(*p, plan.PrivateAddress{IP: addr("172.31.0.99")})
+	case *[]plan.MirrorSession:
+		*p = append(*p, plan.MirrorSession{ID: "tms-0123456789abcdef0"})
+	case **plan.ClientVPN:
+		*p = withClientVPN().VPCs[0].Interfaces[0].ClientVPN
 	case *plan.Rate:
 		*p = plan.Rate{}
 	default:

@@ -178,6 +178,10 @@ func TestChainsAndModelAgree(t *testing.T) {
 			}
 			raw, filter := newWalker(t, d.Namespaces[0], family, "raw"), newWalker(t, d.Namespaces[0], family, "filter")
 			f, enters := arriving(v, draw(t, v))
+			// Few random flows are allowed, so half of the rounds look for one.
+			for try := 0; n%4 < 2 && try < 50 && (!enters || !plan.Allows(v, f).Allowed); try++ {
+				f, enters = arriving(v, draw(t, v))
+			}
 			if !enters {
 				continue
 			}
