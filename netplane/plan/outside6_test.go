@@ -78,7 +78,7 @@ func TestIPv6OutsideChainsAndModelAgree(t *testing.T) {
 		inbound, passes bool
 	}
 	seen := map[kind]int{}
-	rapid.Check(t, func(t *rapid.T) {
+	checkWithExamples(t, func(t *rapid.T) {
 		v := genVPC(t)
 		if len(v.CIDRs6) == 0 {
 			genIPv6(t, &v)

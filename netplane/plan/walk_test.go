@@ -161,10 +161,20 @@ func (w walker) port(arg string, port int) bool {
 	return lo <= port && port <= hi
 }
 
+// checkWithExamples checks a property with random inputs, and then with a fixed set of inputs. A test that requires certain
+// kinds of input therefore does not depend on the seed, or on the smaller number of checks with -short.
+func checkWithExamples(t *testing.T, property func(*rapid.T)) {
+	rapid.Check(t, property)
+	examples := rapid.Custom(func(t *rapid.T) bool { property(t); return true })
+	for seed := range 100 {
+		examples.Example(seed)
+	}
+}
+
 // TestChainsAndModelAgree has the chains and Allows judge the same connections.
 func TestChainsAndModelAgree(t *testing.T) {
 	verdicts := [...]map[bool]int{plan.IPv4: {}, plan.IPv6: {}}
-	rapid.Check(t, func(t *rapid.T) {
+	checkWithExamples(t, func(t *rapid.T) {
 		v := genVPC(t)
 		d, err := plan.Build(host(v))
 		if err != nil || len(d.Namespaces) != 2 {
