@@ -43,7 +43,6 @@ const (
 )
 
 func newBalancedSite(t *testing.T) *balancedSite {
-	testkit.Long(t, testkit.GroupNetwork)
 	testkit.NeedProgram(t, "haproxy")
 	s := &balancedSite{site: newSite(t), t: t, runDir: t.TempDir()}
 	out := []plan.Rule{allowAll()}
@@ -225,6 +224,7 @@ func waitFor(want string) time.Duration {
 func (s *balancedSite) publicPort(port int) string { return fmt.Sprint(s.public(1), ":", port) }
 
 func TestTargetsSeeTheClientsAddress(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	s.start()
 	s.expect("from outside to another host", s.outside, s.publicPort(80), outsideIP)
@@ -244,6 +244,7 @@ func TestTargetsSeeTheClientsAddress(t *testing.T) {
 }
 
 func TestDualStackNodeKeepsIPv4Clients(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	s.addIPv6()
 	s.start()
@@ -257,6 +258,7 @@ func TestDualStackNodeKeepsIPv4Clients(t *testing.T) {
 }
 
 func TestRulesApplyToTheClientsAddress(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	s.start()
 	v := &s.vpcs[0]
@@ -305,6 +307,7 @@ func TestRulesApplyToTheClientsAddress(t *testing.T) {
 
 // A client must not send to the target directly on the connection that the node opened for it.
 func TestAClientCannotUseTheNodesConnection(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	s.start()
 	target, client := s.guest(farTarget), s.guest(neighbour)
@@ -334,6 +337,7 @@ func TestAClientCannotUseTheNodesConnection(t *testing.T) {
 
 // Only a node can mark a connection, and a target's replies lead only to the node.
 func TestGuestsGainNothingFromAForwarder(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	v := &s.vpcs[0]
 	v.Groups[ofTargets].Egress, v.Groups[ofClients].Ingress = nil, []plan.Rule{allowAll()}
@@ -386,6 +390,7 @@ func udpReceived(t *testing.T) string {
 }
 
 func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	s.start()
 	conns := []net.Conn{s.open(s.outside, "tcp", s.publicPort(81), patient), s.open(s.outside, "udp", s.publicPort(81), patient)}
@@ -431,6 +436,7 @@ func TestForwardedConnectionsSurviveRestartAndMigration(t *testing.T) {
 
 // Two consumers have the CIDR block of the service's VPC, and clients with the same address, which is also the node's.
 func TestPrivateLink(t *testing.T) {
+	testkit.Long(t, testkit.GroupNetwork)
 	s := newBalancedSite(t)
 	const endpointIP, open = "10.7.0.50", 10
 	for n := 1; n <= 2; n++ {
