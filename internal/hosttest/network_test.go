@@ -15,7 +15,9 @@ func (h *host) kernelNetwork(t *testing.T) {
 	local(t, build)
 	local(t, exec.Command("cp", "/bin/busybox", h.path(sharedDir)))
 	h.run(t, "%s; mkdir -p /srv/tests; cp /mnt/kernel.test /mnt/busybox /srv/tests", mountShared)
-	for _, name := range []string{"TestEncryptedTunnels", "TestMirroring", "TestIPv6BetweenGuests", "TestTargetsSeeTheClientsAddress"} {
+	for _, name := range []string{
+		"TestEncryptedTunnels", "TestMirroring", "TestIPv6BetweenGuests", "TestForgedIPv6ReachesNobody", "TestTargetsSeeTheClientsAddress",
+	} {
 		out, err := h.try("PATH=$PATH:/srv/tests MICA_TEST_GROUP=network kernel.test -test.v -test.run '^" + name + "$'")
 		if err != nil || !strings.Contains(out, "--- PASS: "+name+" ") {
 			t.Errorf("%s: %v\n%s", name, err, out)

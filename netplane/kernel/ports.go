@@ -244,8 +244,10 @@ func (k *Kernel) applyStatic(index int, port string, macs []net.HardwareAddr, li
 			continue
 		}
 		wanted := slices.ContainsFunc(macs, func(m net.HardwareAddr) bool { return bytes.Equal(m, e.HardwareAddr) })
-		if wanted && e.State&netlink.NUD_NOARP != 0 && e.Vlan == 0 {
-			found[e.HardwareAddr.String()] = true
+		if wanted && e.State&netlink.NUD_NOARP != 0 {
+			if e.Vlan == 0 { // a kernel with VLAN filtering adds an unused copy for VLAN 1
+				found[e.HardwareAddr.String()] = true
+			}
 			continue
 		}
 		e.Flags, e.Family = netlink.NTF_MASTER, unix.AF_BRIDGE

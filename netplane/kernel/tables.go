@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -284,11 +285,18 @@ func (s *tableState) same(program, table string, c plan.Chain, have *tableAsRead
 		return false
 	}
 	rules := have.rules[c.Name]
-	if slices.Equal(rules, c.Rules) {
+	if slices.Equal(rules, c.Rules) || program == "ebtables" && slices.EqualFunc(rules, c.Rules, sameButForNegation) {
 		return true
 	}
 	p, ok := s.printed[chainKey(program, table, c.Name)]
 	return ok && slices.Equal(p.wrote, c.Rules) && slices.Equal(p.reads, rules)
+}
+
+var leadingNegation = regexp.MustCompile(`! (-\S+)`)
+
+// sameButForNegation allows for ebtables 1.8.11, which prints "-p ! IPv4" as "! -p IPv4".
+func sameButForNegation(read, written string) bool {
+	return leadingNegation.ReplaceAllString(read, "$1 !") == written
 }
 
 // restore writes the chains that differ, each table in one transaction.
