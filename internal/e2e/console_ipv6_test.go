@@ -32,6 +32,9 @@ func TestConsoleIPv6(t *testing.T) {
 		o.ClickInRow(id, "Edit…")
 		o.Submit("IPv6 block", "on")
 	}
+	o.Click("Create subnet…")
+	o.Submit("Name", "modern", "VPC", "shop", "IPv6 only", "on")
+	o.describedOne("DescribeSubnets", "subnetId", "ipv6-native", "true")
 	o.Inspect("dual-stack subnets")
 	o.Click("Gateways")
 	o.Click("Create egress-only gateway…")

@@ -42,7 +42,7 @@ var groups = []group{
 		covers:  []string{"controlplane/console"},
 	},
 	{
-		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades", minutes: 26, parallel: 2,
+		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6", minutes: 40, parallel: 2,
 		prepare: []string{"deploy/cached-guest.sh debian"},
 		covers:  []string{"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp"},
 	},
@@ -56,7 +56,7 @@ var groups = []group{
 		covers:  []string{"hostagent/hypervisor", "hostagent/firmware", "deploy/build-tiny-arm64-guest.sh"},
 	},
 	{
-		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 32,
+		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine", minutes: 37,
 		covers: []string{"deploy/debian", "deploy/systemd", "deploy/build-deb.sh", "deploy/build-host-image.sh", "hostagent/systemd", "hostagent/doctor", "hostagent/hypervisor"},
 	},
 	{
