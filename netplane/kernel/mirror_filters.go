@@ -3,7 +3,7 @@ package kernel
 import (
 	"encoding/binary"
 	"errors"
-	"unsafe"
+	"slices"
 
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netlink/nl"
@@ -90,20 +90,20 @@ func injectAt(veth, tap netlink.Link) error {
 // withoutOffloads makes the kernel finish checksums and cut large segments before a device encapsulates them. Otherwise
 // the tunnel between hosts would get a second level of offloading, which Linux does not support.
 func withoutOffloads(name string) error {
-	fd, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, 0)
+	ethtool, err := netlink.GenlFamilyGet(unix.ETHTOOL_GENL_NAME)
 	if err != nil {
 		return err
 	}
-	defer unix.Close(fd)
-	value := struct{ command, enabled uint32 }{command: unix.ETHTOOL_STXCSUM}
-	request := struct {
-		name [unix.IFNAMSIZ]byte
-		data unsafe.Pointer
-		_    [16]byte
-	}{data: unsafe.Pointer(&value)}
-	copy(request.name[:], name)
-	if _, _, errno := unix.Syscall(unix.SYS_IOCTL, uintptr(fd), unix.SIOCETHTOOL, uintptr(unsafe.Pointer(&request))); errno != 0 {
-		return errno
-	}
-	return nil
+	device := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_HEADER, nil)
+	device.AddRtAttr(unix.ETHTOOL_A_HEADER_DEV_NAME, nl.ZeroTerminated(name))
+	// A bit without a value is turned off. Segmentation offloads depend on this one.
+	features := nl.NewRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_FEATURES_WANTED, nil)
+	features.AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS, nil).
+		AddRtAttr(unix.NLA_F_NESTED|unix.ETHTOOL_A_BITSET_BITS_BIT, nil).
+		AddRtAttr(unix.ETHTOOL_A_BITSET_BIT_NAME, nl.ZeroTerminated("tx-checksum-ip-generic"))
+	req := nl.NewNetlinkRequest(int(ethtool.ID), unix.NLM_F_ACK)
+	// The library's Genlmsg leaves the reserved bytes of this header undefined.
+	req.AddRawData(slices.Concat([]byte{unix.ETHTOOL_MSG_FEATURES_SET, unix.ETHTOOL_GENL_VERSION, 0, 0}, device.Serialize(), features.Serialize()))
+	_, err = req.Execute(unix.NETLINK_GENERIC, 0)
+	return err
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"net"
+	"net/netip"
 	"strings"
 	"sync"
 	"testing"
@@ -40,6 +41,9 @@ func newMonitor(t *testing.T, g *guest, source string) *monitor {
 				t.Errorf("%d bytes came from %s", n, from)
 				continue
 			}
+			if !validTCPChecksum(packet[8:n]) { // intrusion detectors ignore such packets
+				t.Errorf("a copy of %d bytes has an unfinished checksum", n)
+			}
 			vni := int(binary.BigEndian.Uint32(packet[4:]) >> 8)
 			m.mu.Lock()
 			m.frames[vni] = append(m.frames[vni], packet[8:n])
@@ -47,6 +51,16 @@ func newMonitor(t *testing.T, g *guest, source string) *monitor {
 		}
 	})
 	return m
+}
+
+// validTCPChecksum checks a frame with TCP in IPv4 without options, and accepts other frames.
+func validTCPChecksum(frame []byte) bool {
+	if len(frame) < 54 || frame[14] != 0x45 || frame[23] != plan.ProtocolTCP {
+		return true
+	}
+	// The pseudo-header of IPv6 has the same sum, because the prefix of IPv4-mapped addresses adds up to zero.
+	address := func(at int) netip.Addr { return netip.AddrFrom16(netip.AddrFrom4([4]byte(frame[at:])).As16()) }
+	return sum6(plan.ProtocolTCP, address(26), address(30), frame[34:]) == 0xffff
 }
 
 // count returns how many frames of a session contain a text.
