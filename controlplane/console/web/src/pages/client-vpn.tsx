@@ -102,11 +102,11 @@ export function ClientVpn({ id }: { id: string }): VNode {
       <Wrong of={wrong} />
       <List
         global polled title={w.connection.title} none={w.connection.none} load={() => connectionRows(e)}
-        columns={[["Client"], ["State"], ["Address", "p2"], ["Connected", "p2"]]}
+        columns={[["Client", "long"], ["State"], ["Address", "p2"], ["Connected", "p2"]]}
       />
       <List
         global title={w.network.title} none={w.network.none} create={[associateForm(e)]} load={() => networkRows(e)}
-        columns={[["Subnet"], ["State"], ["Security groups", "p2"]]}
+        columns={[["Subnet", "long"], ["State"], ["Security groups", "p2"]]}
       />
       <List
         global title={w.rule.title} none={w.rule.none} create={[addRuleForm(e)]} load={() => ruleRows(e)}
@@ -114,7 +114,7 @@ export function ClientVpn({ id }: { id: string }): VNode {
       />
       <List
         global title={w.route.title} none={w.route.none} create={[addRouteForm(e)]} load={() => routeRows(e)}
-        columns={[["Destination"], ["Subnet"], ["Description", "p2"]]}
+        columns={[["Destination"], ["Subnet", "long"], ["Description", "p2"]]}
       />
     </>
   );
