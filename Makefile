@@ -13,7 +13,7 @@ LDFLAGS      = -s -w -X main.version=$(VERSION)
 export CGO_ENABLED = 0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host mutants demo demo-down generate update-models update-keys docs dist clean console-shots
+.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -87,6 +87,14 @@ soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUT
 	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
 	$(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
 	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/e2e
+
+FUZZ_TIME ?= 30s
+fuzz: ## run each fuzz test of PACKAGES for FUZZ_TIME; make test runs only their seed inputs
+	@set -e; for dir in $$($(GO) list -f '{{.Dir}}' $(PACKAGES)); do \
+		for name in $$(grep -sho '^func Fuzz[A-Za-z0-9_]*' "$$dir"/*_test.go | cut -c6-); do \
+			echo "$$name"; $(GO) test -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZ_TIME) "$$dir"; \
+		done; \
+	done
 
 mutants: ## inject known bugs one at a time, and check that the fault tests find each
 	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutants -v ./internal/nemesis
