@@ -227,6 +227,11 @@ func fill(v reflect.Value, rng *rand.Rand) {
 				v.SetMapIndex(key, val)
 			}
 		}
+	case reflect.Pointer:
+		if rng.IntN(2) == 0 {
+			v.Set(reflect.New(v.Type().Elem()))
+			fill(v.Elem(), rng)
+		}
 	default:
 		panic(fmt.Sprintf("a field of a kind that rows have not had so far: %v", v.Type()))
 	}
