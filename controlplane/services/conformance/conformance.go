@@ -33,6 +33,8 @@ type Subject struct {
 	// Effects has, for every action with a client token, a request that makes something
 	// in such a state.
 	Effects map[string]func(store.View) url.Values
+	// PreparedEffects is like Effects, for requests that need other resources first. Each returns a query string.
+	PreparedEffects map[string]func(Setup) string
 	// Plausible has values, by the last name of a parameter, that exist in such a state: random
 	// requests with them get past the first look-up. Those with a service's name before theirs,
 	// as ssm.Name, are that service's alone; one that speaks in documents has no others.
@@ -43,6 +45,13 @@ type Subject struct {
 	// Foreign makes a second account in such a state, and a world of the two. call makes
 	// calls as an account.
 	Foreign func(t testing.TB, db store.DB, call func(account string) func(string, url.Values) Answer) World
+}
+
+// Setup is a new state, in which a test can create resources.
+type Setup struct {
+	T    *testing.T
+	DB   store.DB
+	Call func(action string, form url.Values) Answer // as the subject's account
 }
 
 // Request is an action with its parameters, a form or JSON as the service has them.
@@ -73,21 +82,23 @@ func (s Subject) access(t *testing.T) {
 // anotherAccount: what is another account's is as if it were not there.
 func (s Subject) anotherAccount(t *testing.T) {
 	b := s.bench(t)
-	call := func(account string) func(string, url.Values) Answer {
-		return func(name string, form url.Values) Answer {
-			for a := range s.Registry.Actions() {
-				if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) { // other services have such too
-					got := b.send(a, &auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: s.Region, Service: a.Of.Signs}, form)
-					return Answer{got.status, got.code, got.text}
-				}
-			}
-			t.Fatalf("%s is not registered", name)
-			return Answer{}
-		}
-	}
-	CheckForeign(t, s.Registry, s.Foreign(t, b.db, call))
+	CheckForeign(t, s.Registry, s.Foreign(t, b.db, b.caller))
 	s.nameless(t)
 	s.unseen(t)
+}
+
+// caller returns a function that calls actions as an account.
+func (b *bench) caller(account string) func(string, url.Values) Answer {
+	return func(name string, form url.Values) Answer {
+		for a := range b.Registry.Actions() {
+			if a.Name == name && (a.Of == wire.EC2 || !strings.HasSuffix(name, "Tags")) { // other services have such too
+				got := b.send(a, &auth.Signer{AccessKey: accessKey + account, Secret: secret, Region: b.Region, Service: a.Of.Signs}, form)
+				return Answer{got.status, got.code, got.text}
+			}
+		}
+		b.t.Fatalf("%s is not registered", name)
+		return Answer{}
+	}
 }
 
 // nameless: actions that Foreign says take nothing of an account's have no parameter
@@ -236,13 +247,12 @@ func (s Subject) clientToken(t *testing.T) {
 		if !a.HasToken() || !a.Mutates || !speaksForms(a.Of) {
 			continue // services of documents test their own
 		}
-		effect := s.Effects[a.Name]
-		if effect == nil {
+		b := s.bench(t)
+		form := b.effect(a.Name)
+		if form == nil {
 			t.Errorf("%s has a client token: give a request with an effect", a.Name)
 			continue
 		}
-		b := s.bench(t)
-		form := effect(b.db.Stale())
 		form.Set("ClientToken", "only-once")
 		first := b.signed(a, form)
 		if first.status != http.StatusOK {
@@ -275,6 +285,27 @@ func (s Subject) clientToken(t *testing.T) {
 			t.Errorf("%s with other parameters: %d %s", a.Name, got.status, got.code)
 		}
 	}
+}
+
+// effect returns a request of an action that changes the bench's state, or nil if the subject has none.
+func (b *bench) effect(action string) (form url.Values) {
+	if effect := b.Effects[action]; effect != nil {
+		return effect(b.db.Stale())
+	}
+	if prepare := b.PreparedEffects[action]; prepare != nil {
+		form = parseQuery(b.t, prepare(Setup{b.t, b.db, b.caller("")}))
+		b.version = b.db.Stale().Version()
+	}
+	return form
+}
+
+func parseQuery(t *testing.T, query string) url.Values {
+	t.Helper()
+	form, err := url.ParseQuery(query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return form
 }
 
 // anyRequest: whatever a client sends that its own library lets it send, the answer is

@@ -122,7 +122,8 @@ func TestLaws(t *testing.T) {
 				return url.Values{"AvailabilityZone": {zone}, "InstanceType": {"t3.nano"}, "InstancePlatform": {"Linux/UNIX"}, "InstanceCount": {"1"}}
 			},
 		},
-		Plausible: plausible,
+		PreparedEffects: preparedEffects,
+		Plausible:       plausible,
 		Things: map[string][]Request{
 			"route53": zoneThings, "iam": accessThings, "sts": {{"GetSessionToken", ""}},
 			"cloudtrail": {
@@ -333,7 +334,8 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 			return err
 		}
 		for _, name := range []string{"1", "2", "3", "4"} {
-			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26, Up: true, UpChanged: tx.Now()}); err != nil {
+			if err := store.Hosts.Put(tx, &model.Host{ID: "host-" + name, Region: region, Zone: zone, Name: name, Arch: "x86_64", VCPUs: vcpus, MemoryMiB: vcpus * 4096, Hypervisor: "sim", Accel: "sim", Disks: 26,
+				Features: []string{model.FeatureMirroring}, Up: true, UpChanged: tx.Now()}); err != nil {
 				return err
 			}
 		}

@@ -49,10 +49,7 @@ func init() {
 // mirrors gives both accounts a mirror session with its target, filter and rule.
 func (w World) mirrors(t *testing.T) {
 	t.Helper()
-	rule, err := url.ParseQuery(anyMirrorRule)
-	if err != nil {
-		t.Fatal(err)
-	}
+	rule := parseQuery(t, anyMirrorRule)
 	for _, call := range []func(string, url.Values) Answer{w.First, w.Second} {
 		instances := call("DescribeInstances", url.Values{})
 		monitor := idIn(t, "eni", call("CreateNetworkInterface", url.Values{"SubnetId": {idIn(t, "subnet", instances)}}))
