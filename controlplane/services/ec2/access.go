@@ -39,6 +39,10 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		r.runInstances(in)
 		return r.out
 	}
+	if in, ok := in.(*gen.GetAssociatedIpv6PoolCidrsRequest); ok { // the pool is not a row
+		r.existing("ipv6pool-ec2", ptr.Val(in.PoolId))
+		return r.out
+	}
 	types, _ := decided(name)
 	if len(types) > 0 {
 		r.readMembers(in)

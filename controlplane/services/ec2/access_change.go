@@ -78,6 +78,7 @@ var attributeOf = map[string]string{
 	"LaunchTemplateId": "", "LaunchTemplateName": "", "NetworkInterfaceId": "", "PrefixListId": "", "SnapshotId": "",
 	"SpotFleetRequestId": "", "SubnetId": "", "VolumeId": "", "VpcEndpointId": "", "VpcId": "", "VpcPeeringConnectionId": "",
 	"ModifySecurityGroupRules.GroupId": "", "ServiceId": "", "ClientVpnEndpointId": "",
+	"TrafficMirrorSessionId": "", "TrafficMirrorFilterRuleId": "",
 }
 
 // attributeKeys sets ec2:Attribute to the name of each attribute that a request changes, and ec2:Attribute/NAME to its

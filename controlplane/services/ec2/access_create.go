@@ -49,6 +49,8 @@ func (r *accessOf) createdKeys(in wire.Input, k conditionKeys) {
 			AutoPlacement: ptr.Or(in.AutoPlacement, "on"), HostRecovery: ptr.Or(in.HostRecovery, "off"),
 		}, k)
 		k.setInt("Quantity", int(ptr.Or(in.Quantity, 1)))
+	case *gen.CreateVpcEndpointServiceConfigurationRequest:
+		k.set("VpceServiceRegion", r.Region)
 	case *gen.CreateClientVpnEndpointRequest:
 		r.newClientVPNKeys(in, k)
 	case *gen.CreateInstanceConnectEndpointRequest:

@@ -44,6 +44,8 @@ var unsetKeys = map[string]string{
 	"ModifyPrivateDnsNameOptions ec2:NewInstanceProfile": "the action attaches no instance profile",
 
 	"ModifyInstanceCapacityReservationAttributes ec2:Attribute/*": "its attribute is a structure, which has no value",
+	"ModifyVpcEndpointServicePermissions ec2:Attribute/*":         "its attributes are lists, which have no value",
+	"GetAssociatedIpv6PoolCidrs *:ResourceTag/*":                  "the pool belongs to the operator, and has no tags",
 	"ModifyVpcPeeringConnectionOptions ec2:Attribute/*":           "its attributes are structures, which have no value",
 }
 

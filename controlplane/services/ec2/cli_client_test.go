@@ -37,7 +37,10 @@ func TestEveryActionByCLI(t *testing.T) {
 	if err := os.WriteFile(key, []byte("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	values := append(c.clientVPNValues(t), "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
+	own := model.Owned{Account: me, Region: region}
+	balancer := &model.LoadBalancer{ID: own.ARNOf("elasticloadbalancing", "loadbalancer/net/offered/0123456789abcdef"), Owned: own, Type: model.BalancerNetwork}
+	c.update(func(tx *store.Tx) error { return store.LoadBalancers.Put(tx, balancer) })
+	values := append(c.clientVPNValues(t), "balancer="+balancer.ID, "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
 	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", values...)
 	for i := range store.Instances.List(c.db.Stale()) {
 		if i.RebootCount != 1 {
