@@ -55,7 +55,7 @@ func (n Namespace) Amended(was, is Namespace) Namespace {
 
 // amended has what a list had, without what went and with what came.
 func amended[T any, K comparable](all, was, is []T, key func(T) K) []T {
-	if len(was)+len(is) == 0 {
+	if len(was)+len(is) == 0 || reflect.DeepEqual(was, is) { // most lists are not part of a change
 		return all
 	}
 	now, had := make(map[K]T, len(is)), make(map[K]bool, len(was))

@@ -63,7 +63,7 @@ func filtered[T any](list []T, keep func(T) bool) []T {
 	if first < 0 {
 		return list
 	}
-	out := list[:first:first]
+	out := append(make([]T, 0, len(list)-1), list[:first]...)
 	for _, v := range list[first+1:] {
 		if keep(v) {
 			out = append(out, v)
@@ -133,6 +133,7 @@ func (v VPC) addressedByIPv6() VPC {
 			out.Subnets = append(out.Subnets, Subnet{ID: s.ID, CIDR: s.CIDR6, Router: router6(s.CIDR6), Routes: s.Routes, ACL: s.ACL, VNI: s.VNI})
 		}
 	}
+	out.Interfaces = make([]Interface, 0, len(v.Interfaces))
 	for _, i := range v.Interfaces {
 		if !has[i.SubnetID] || i.NAT {
 			continue

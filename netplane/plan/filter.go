@@ -153,7 +153,7 @@ func (n *nsBuilder) dispatch(side, suffix string) []string {
 	var out []string
 	for _, g := range n.vpc.Groups {
 		if g.VPC == "" || g.VPC == n.vpc.ID {
-			out = append(out, fmt.Sprintf("-m set --match-set %s %s -j %s%s", n.family.set(g.ID), side, g.ID, suffix))
+			out = append(out, "-m set --match-set "+n.family.set(g.ID)+" "+side+" -j "+g.ID+suffix)
 		}
 	}
 	return append(out, "-j DROP")

@@ -66,7 +66,9 @@ func hopOf(mac net.HardwareAddr) netip.Addr {
 // buildIPv6 runs a second builder over the IPv6 view, and adds its result to the namespace. IPv6 is always routed,
 // so it needs no links of its own.
 func (n *nsBuilder) buildIPv6(root *HostNamespace) {
-	six := &nsBuilder{host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spans: n.spans, taps: n.taps, router: n.router, grouped: n.grouped}
+	six := &nsBuilder{
+		host: n.host, family: IPv6, vpc: n.out.VPC.view(IPv6), out: n.out, spans: n.spans, taps: n.taps, router: n.router, grouped: n.grouped, peered: n.peered,
+	}
 	six.loose, six.members = six.vpc.unchecked(), six.vpc.groupMembers()
 	six.out.Sets = append(six.out.Sets, six.sets6()...)
 	filter := six.filterTable()

@@ -186,13 +186,17 @@ type nsBuilder struct {
 	router  net.HardwareAddr
 	loose   []Interface     // those without SourceDestCheck
 	grouped map[string]bool // groups that are described
+	peered  map[string]bool // groups of other VPCs
 }
 
 func newBuilder(h Host, v VPC) *nsBuilder {
-	n := &nsBuilder{host: h, vpc: v.clone(), taps: TapPattern(h.Prefix), router: RouterMAC(v.ID), grouped: map[string]bool{}}
+	n := &nsBuilder{host: h, vpc: v.clone(), taps: TapPattern(h.Prefix), router: RouterMAC(v.ID), grouped: map[string]bool{}, peered: map[string]bool{}}
 	n.loose = n.vpc.unchecked()
 	for _, g := range n.vpc.Groups {
 		n.grouped[g.ID] = true
+		if g.VPC != "" && g.VPC != v.ID {
+			n.peered[g.ID] = true
+		}
 	}
 	return n
 }
@@ -277,12 +281,16 @@ func (v VPC) groupMembers() map[string][]netip.Addr {
 	for _, g := range v.Groups {
 		m[g.ID] = slices.DeleteFunc(slices.Clone(g.Members), func(a netip.Addr) bool { return FamilyOf(a) != family })
 	}
-	for _, g := range v.Groups {
-		for _, r := range slices.Concat(g.Ingress, g.Egress) {
+	addNamed := func(rules []Rule) {
+		for _, r := range rules {
 			if _, known := m[r.Group]; r.Group != "" && !known && isID(r.Group) {
 				m[r.Group] = nil // named, and empty as far as we know
 			}
 		}
+	}
+	for _, g := range v.Groups {
+		addNamed(g.Ingress)
+		addNamed(g.Egress)
 	}
 	for _, i := range v.Interfaces {
 		for _, g := range i.Groups {

@@ -4,12 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 )
 
 // groupRules compiles one direction of a group. A rule that makes no sense opens
 // nothing: it is left out with a warning, so that it cannot keep others from loading.
 func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []string {
-	var out []string
+	out := slices.Grow([]string(nil), len(rules))
 	for _, r := range rules {
 		match, err := r.match(n.family, ingress)
 		if err != nil {
@@ -28,13 +29,15 @@ func (n *nsBuilder) groupRules(group string, rules []Rule, ingress bool) []strin
 	return slices.Compact(out)
 }
 
+var unqualified = []string{""}
+
 // qualified bind a rule that names a group of a peered VPC to the subnets that reach that
 // VPC: another peer may have the same addresses. Other rules are not bound.
 func (n *nsBuilder) qualified(r Rule, ingress bool) []string {
-	p, ok := n.vpc.peerOfGroup(r.Group)
-	if !ok {
-		return []string{""}
+	if !n.peered[r.Group] {
+		return unqualified
 	}
+	p, _ := n.vpc.peerOfGroup(r.Group)
 	flag := "-i"
 	if ingress {
 		flag = "-o"
@@ -140,7 +143,7 @@ func (r Rule) match(f Family, ingress bool) (string, error) {
 		m += fmt.Sprintf("-p %d ", r.Protocol)
 	}
 	if set := cmp.Or(r.Group, r.PrefixList); set != "" {
-		m += fmt.Sprintf("-m set --match-set %s %s ", f.set(set), side)
+		m += "-m set --match-set " + f.set(set) + " " + side + " "
 	}
 	return m, nil
 }
@@ -150,7 +153,7 @@ func (r Rule) ports(proto string) string {
 	case r.allPorts():
 		return ""
 	case r.FromPort == r.ToPort:
-		return fmt.Sprintf("-m %s --dport %d ", proto, r.FromPort)
+		return "-m " + proto + " --dport " + strconv.Itoa(r.FromPort) + " "
 	}
 	return fmt.Sprintf("-m %s --dport %d:%d ", proto, r.FromPort, r.ToPort)
 }
