@@ -79,17 +79,18 @@ func againstIPv4(measure func(ctx context.Context, guest, to string, quick bool)
 				return measure(ctx, guests[0], netip.AddrPortFrom(to, 5432).String(), quick)
 			}
 		}
-		ours, baseline, err = turns(pick(quick, 1, 10), side(v.Interfaces[1].IPv6[0]), side(v.Interfaces[1].PrivateIP))
+		// Many short rounds let other load on the machine affect both sides.
+		ours, baseline, err = turns(pick(quick, 1, 100), side(v.Interfaces[1].IPv6[0]), side(v.Interfaces[1].PrivateIP))
 		return 1 / ours, 1 / baseline, err
 	}
 }
 
 var (
-	ipv6Throughput = againstIPv4(func(ctx context.Context, guest, to string, quick bool) (time.Duration, error) {
-		return perGiB(ctx, guest, to, pick(quick, 100*time.Millisecond, time.Second))
+	ipv6Throughput = againstIPv4(func(ctx context.Context, guest, to string, _ bool) (time.Duration, error) {
+		return perGiB(ctx, guest, to, 100*time.Millisecond)
 	})
 	ipv6Connections = againstIPv4(func(ctx context.Context, guest, to string, quick bool) (time.Duration, error) {
-		return connects(ctx, guest, to, pick(quick, 20, 400))
+		return connects(ctx, guest, to, pick(quick, 20, 80))
 	})
 )
 
