@@ -9,7 +9,7 @@ import (
 
 func TestConsoleEncryption(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	o := newOwner(t, Start(t, Options{Sim: true}))
+	o := newOwner(t, Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "2"}}))
 	o.open("Hosts")
 	o.Click("Turn on encryption…")
 	o.Submit("Replace keys after (days)", "7")
@@ -49,7 +49,7 @@ func TestConsoleMirroring(t *testing.T) {
 		t.Errorf("mica explain path does not name the session:\n%s", out)
 	}
 	for _, row := range [][2]string{{"watch", "No traffic is mirrored."}, {"detector", "There are no targets."}, {"everything", "There are no filters."}} {
-		o.ClickInRow(row[0], "Delete")
+		o.ClickInRow(row[0], "Delete…")
 		o.Submit()
 		o.Sees(row[1])
 	}

@@ -214,6 +214,7 @@ func TestConsoleCertificates(t *testing.T) {
 	o.Inspect("validation of a certificate")
 	o.Refused("Create a public hosted zone")
 	o.m.Python(zoned + `zone("example.test")`)
+	o.ClickInRow("example.test", "Validation…")
 	o.Submit()
 	o.Sees("Issued")
 	o.Inspect("certificates")
