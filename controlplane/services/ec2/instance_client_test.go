@@ -25,7 +25,7 @@ import (
 // are asked for.
 func serveCloud(t *testing.T) (c *cloud, address string) {
 	t.Helper()
-	c = newCloud(t)
+	c = dualStackCloud(t, "2001:db8::/48", nil)
 	c.console = func(string, string, bool) ([]byte, time.Time, error) { return []byte("login: "), time.Now(), nil }
 	c.update(func(tx *store.Tx) error {
 		if err := store.Accounts.Put(tx, &model.Account{ID: me}); err != nil {
