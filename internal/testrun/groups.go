@@ -37,7 +37,7 @@ var groups = []group{
 		covers:  []string{"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2"},
 	},
 	{
-		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 17,
+		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 22,
 		prepare: []string{install + "long-console", "make -s node", "cd controlplane/console && go run ./generate -check"},
 		covers:  []string{"controlplane/console"},
 	},
