@@ -388,7 +388,8 @@ func askHere(t testing.TB, cells []cell, patience time.Duration) map[cell]string
 			}
 		}
 	}
-	for end := time.Now().Add(patience); time.Now().Before(end) && len(list)+len(pings) > len(out); {
+	unanswered := func(c cell) bool { return out[c] == "" }
+	for end := time.Now().Add(patience); time.Now().Before(end) && (len(list) > 0 || slices.ContainsFunc(pings, unanswered)); {
 		fds := []unix.PollFd{{Fd: int32(icmp), Events: unix.POLLIN}}
 		for _, p := range list {
 			ev := int16(unix.POLLIN)
