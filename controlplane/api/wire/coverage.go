@@ -26,7 +26,7 @@ func Coverage[C any](r *Registry[C]) []byte {
 		for _, name := range s.Operations {
 			if a := r.actions[key(s.Name, name)]; a != nil && (a.Partial != "" || s.StoresOnly[name] != "") {
 				partial++
-			} else if a != nil {
+			} else if a != nil || s.Streams(name) {
 				full++
 			}
 		}
@@ -40,7 +40,7 @@ func Coverage[C any](r *Registry[C]) []byte {
 				state = "stores only: " + s.StoresOnly[name]
 			} else if a != nil && a.Partial != "" {
 				state = "partial: " + a.Partial
-			} else if a != nil {
+			} else if a != nil || s.Streams(name) {
 				state = "implemented"
 			}
 			fmt.Fprintf(&b, "| %s | %s |\n", name, state)

@@ -50,7 +50,11 @@ var violations = []string{"UnknownParameter", "MissingParameter", "InvalidParame
 func (s *Service) Refusal(e *apierr.Error) *apierr.Error {
 	out := *e
 	violates := slices.Contains(violations, e.Code) || s.Protocols[0] == RESTXML && e.Code == "SerializationException"
-	if own, ok := refusals[s.Protocols[0]][e.Code]; ok {
+	codes := refusals[s.Protocols[0]]
+	if s.Name == S3 {
+		codes = inS3
+	}
+	if own, ok := codes[e.Code]; ok {
 		out.Code, out.Status = own.Code, own.Status
 	} else if s.Invalid != "" && violates && s.Classes[e.Code] == "" {
 		out.Code = s.Invalid // a code in Classes is one that the service's model has too

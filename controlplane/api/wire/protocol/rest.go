@@ -19,6 +19,11 @@ type Route struct {
 	Payload        string // the member that is the whole body; empty: the body is a document of members
 	Root           string // the root element of a body in XML
 	Headers        []string
+
+	// Selectors are the query parameters that choose the route in S3. One of them, x-amz-copy-source, is a header.
+	Selectors []string
+	// AnswerRoot is the root element of S3's response. Without it, the response's members are the whole body.
+	AnswerRoot string
 }
 
 // match returns the members that a path has, if it is the route's. Clients differ in whether they end a path with a slash.
@@ -46,6 +51,13 @@ func (r *Route) match(path string) (url.Values, bool) {
 
 // route finds the route of a request. The one with most words of its own wins.
 func (s *Service) route(r *http.Request) (best *Route, members url.Values) {
+	if s.Signs == S3 {
+		members = url.Values{}
+		if bucket, _ := SplitS3Path(r.URL.Path); bucket != "" {
+			members.Set("Bucket", bucket)
+		}
+		return s.S3Route(r), members
+	}
 	for i := range s.Routes {
 		route := &s.Routes[i]
 		if route.Method != r.Method {
@@ -75,6 +87,12 @@ func (s *Service) readREST(p Protocol, r *http.Request, body []byte) (*Request, 
 	if route == nil {
 		return out, nil // an action that AWS lacks
 	}
+	if s.Signs == S3 {
+		form.Del("x-id") // SDKs repeat the operation's name
+	}
+	for _, name := range route.Selectors {
+		form.Del(name)
+	}
 	for _, name := range route.Headers {
 		if values := r.Header.Values(name); len(values) > 0 {
 			members[name] = values
@@ -89,12 +107,14 @@ func (s *Service) readREST(p Protocol, r *http.Request, body []byte) (*Request, 
 
 // tree puts the members of the path, the query string and headers beside those of the body.
 func (r *Request) tree() (*query.Node, error) {
-	if r.Payload != "" {
+	if r.Payload != "" && r.Protocol != RESTXML {
 		return query.FromParts(nil, r.Form, r.Payload, r.Document)
 	}
 	var root *query.Node
 	var err error
-	if r.Protocol == RESTXML {
+	if r.Payload != "" {
+		root, err = query.ParsePayload(r.Document, r.Payload, r.Root != "")
+	} else if r.Protocol == RESTXML {
 		root, err = query.ParseXML(r.Document, r.Root)
 	} else {
 		root, err = query.ParseJSON(r.Document)

@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/wire/xmlenc"
 )
@@ -23,9 +24,18 @@ func (s *Service) appendRESTXMLAnswer(b []byte, action string, out Output) []byt
 	} else {
 		b = appendHead(b, out)
 	}
-	b = append(b, prologue+"<"+action+`Response xmlns="`+s.Namespace+`">`...)
+	root := action + "Response"
+	if s.Signs == S3 {
+		root = s.Routes[slices.IndexFunc(s.Routes, func(r Route) bool { return r.Action == action })].AnswerRoot
+	}
+	if root != "" {
+		b = append(b, prologue+"<"+root+` xmlns="`+s.Namespace+`">`...)
+	}
 	if v, ok := out.(xmlenc.Appender); ok {
 		b = v.AppendXML(b)
 	}
-	return append(append(b, members...), "</"+action+"Response>"...)
+	if b = append(b, members...); root != "" {
+		b = append(b, "</"+root+">"...)
+	}
+	return b
 }

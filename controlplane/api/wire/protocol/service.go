@@ -5,6 +5,7 @@
 package protocol
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -64,8 +65,13 @@ func (s *Service) Knows(name string) bool {
 	return ok
 }
 
-// Action is an action's name in policies and in the log, such as ec2:RunInstances.
-func (s *Service) Action(name string) string { return s.Policy + ":" + name }
+// Action is an action's name in policies, such as ec2:RunInstances.
+func (s *Service) Action(name string) string {
+	if s.Signs == S3 {
+		name = cmp.Or(S3Permissions[name], name)
+	}
+	return s.Policy + ":" + name
+}
 
 // Methods are the HTTP methods that the service's requests may have.
 func (s *Service) Methods() []string {
@@ -102,7 +108,7 @@ func (s *Service) Spoken(r *http.Request) Protocol {
 // Addressed reports whether a request's head names the service, as it does where no form has the
 // action.
 func (s *Service) Addressed(r *http.Request) bool {
-	if route, _ := s.route(r); route != nil {
+	if route, _ := s.route(r); route != nil && s.Signs != S3 { // S3 has a route for every path
 		return true
 	}
 	return s.Target != "" && (s.isTarget(r.Header.Get(target)) || strings.HasPrefix(r.URL.Path, "/service/"+s.Target+"/"))

@@ -121,3 +121,21 @@ func (d *Decoder) elementItems(n *Node, wrap string) []*Node {
 	}
 	return n.kids
 }
+
+// ParsePayload builds the tree of a request whose whole body is one member: an XML document, or text.
+func ParsePayload(body []byte, member string, isXML bool) (*Node, error) {
+	root := &Node{Kind: Map, HasValue: true}
+	if len(body) == 0 {
+		return root, nil
+	}
+	k := &Node{Kind: Text, Value: string(body), HasValue: true}
+	if isXML {
+		var err error
+		if k, err = ParseXML(body, member); err != nil {
+			return nil, err
+		}
+	}
+	k.Name = member
+	k.setPaths(member)
+	return root, root.add(k)
+}

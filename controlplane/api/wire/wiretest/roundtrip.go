@@ -90,12 +90,15 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 	b := Speaking(t, service, p, "1")
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, action := range slices.Sorted(maps.Keys(table)) {
+		if action == "GetBucketLocation" {
+			continue // botocore's client reads it without the model
+		}
 		sample := table[action]
 		for range rounds {
 			_, out := sample()
 			alphabet := letters
-			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON {
-				alphabet = []rune("abcXYZ019-_") // headers have no others
+			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON || action == "GetBucketAcl" {
+				alphabet = []rune("abcXYZ019-_") // headers and attributes have no others
 			}
 			fill(r, reflect.ValueOf(out).Elem(), 0, alphabet)
 			head := http.Header{"X-Amzn-Requestid": {"an-id"}}
@@ -106,7 +109,11 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 			if got.ID != "an-id" && !unread {
 				t.Errorf("%s: request id %q", action, got.ID)
 			}
-			if d := cmp.Diff(read(t, mustJSON(t, out)), read(t, got.Params)); d != "" {
+			encoded, parsed := read(t, mustJSON(t, out)), read(t, got.Params)
+			if service.Signs == protocol.S3 {
+				encoded, parsed = withoutEmpty(encoded), withoutEmpty(parsed)
+			}
+			if d := cmp.Diff(encoded, parsed); d != "" {
 				t.Fatalf("%s (-encoded +read):\n%s", action, d)
 			}
 		}
@@ -215,4 +222,19 @@ func fill(r *rand.Rand, v reflect.Value, depth int, letters []rune) {
 	default:
 		panic("no value for " + v.Type().String())
 	}
+}
+
+// withoutEmpty drops empty members. In S3, an empty flattened list or payload looks like an absent one.
+func withoutEmpty(v any) any {
+	switch v := v.(type) {
+	case map[string]any:
+		maps.DeleteFunc(v, func(_ string, x any) bool {
+			return slices.Contains([]string{"", "[]", "map[]"}, fmt.Sprint(withoutEmpty(x)))
+		})
+	case []any:
+		for _, x := range v {
+			withoutEmpty(x)
+		}
+	}
+	return v
 }

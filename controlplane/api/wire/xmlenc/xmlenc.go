@@ -172,3 +172,13 @@ func entity(c byte) string {
 	}
 	return "\uFFFD"
 }
+
+// TypedStart appends the start tag of an element with the attribute xsi:type, which is left out if kind is nil.
+func TypedStart(b []byte, name string, kind *string) []byte {
+	b = append(b, "<"+name...)
+	if kind != nil {
+		b = append(b, ` xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:type="`...)
+		b = append(Escape(b, *kind), '"')
+	}
+	return append(b, '>')
+}

@@ -16,7 +16,7 @@ import (
 var openEnums = []string{
 	"InstanceType", "SpotAllocationStrategy", "FleetOnDemandAllocationStrategy",
 	"AccountAttributeName", "VpcTenancy", "ExcessCapacityTerminationPolicy",
-	"VPCRegion", "CloudWatchRegion", "ResourceRecordSetRegion",
+	"VPCRegion", "CloudWatchRegion", "ResourceRecordSetRegion", "BucketLocationConstraint", "BucketCannedACL",
 }
 
 // answered are required members of EC2's requests that the actions themselves miss, as EC2

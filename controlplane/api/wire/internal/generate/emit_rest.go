@@ -12,9 +12,18 @@ import (
 func (g *generator) routes() {
 	g.printf("Routes: []protocol.Route{\n")
 	for _, name := range sorted(g.Operations) {
+		if g.isS3() && slices.Contains(unroutedS3, name) {
+			continue
+		}
 		op := g.Operations[name]
 		path, _, _ := strings.Cut(op.HTTP.URI, "?")
 		g.printf("{Action: %q, Method: %q, Path: %q, Status: %d", name, op.HTTP.Method, path, cmp.Or(op.HTTP.Status, http.StatusOK))
+		if g.isS3() {
+			if g.s3Route(name); !slices.Contains(g.actions, name) {
+				g.printf("},\n")
+				continue
+			}
+		}
 		in := g.Shapes[op.Input.Shape]
 		if in.Payload != "" {
 			g.printf(", Payload: %q", in.Payload)
@@ -62,7 +71,7 @@ func (g *generator) head(name string) {
 		}
 		g.printf("}\n")
 	}
-	if s.Payload != "" {
+	if s.Payload != "" && !g.isRESTXML() {
 		g.printf("\n// Payload implements document.Payloaded.\nfunc (v *%s) Payload() []byte { return v.%s }\n", name, field(s.Payload))
 	}
 }

@@ -12,7 +12,9 @@ func (g *generator) encoders() error {
 	for _, name := range sorted(g.outputs) {
 		g.printf("\n// AppendXML implements xmlenc.Appender.\nfunc (v *%s) AppendXML(b []byte) []byte {\n\tif v == nil {\n\t\treturn b\n\t}\n", name)
 		for _, m := range g.Shapes[name].Members {
-			if m.Location == "" {
+			if m.Name == g.Shapes[name].Payload {
+				g.encodePayload(m)
+			} else if m.Location == "" && !m.Attribute {
 				g.encodeMember(m)
 			}
 		}
@@ -97,7 +99,7 @@ func (g *generator) encodeValue(value, name, shape string, flat bool) {
 	flat = flat || s.Flattened
 	nested := s.Type == "structure" || s.Type == "list" || s.Type == "map"
 	if nested && !flat {
-		g.printf("b = append(b, \"<%s>\"...)\n", name)
+		g.startTag(value, name, s)
 	}
 	switch s.Type {
 	case "structure":

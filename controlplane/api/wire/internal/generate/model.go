@@ -46,6 +46,7 @@ type ref struct {
 	LocationName string `json:"locationName"`
 	QueryName    string `json:"queryName"`
 	Flattened    bool   `json:"flattened"`
+	Attribute    bool   `json:"xmlAttribute"`
 	Location     string `json:"location"` // with REST, what of the message has it; empty is the body
 	// Format is how documents have a time, if not as a number.
 	Format           string `json:"timestampFormat"`
@@ -158,6 +159,9 @@ func (m *model) isREST() bool { return m.Metadata.Protocol == "rest-json" || m.i
 
 // namespace returns the XML namespace of the service. A REST-XML model has it only on the requests that have a body.
 func (m *model) namespace() string {
+	if m.isS3() {
+		return "http://s3.amazonaws.com/doc/" + m.Metadata.APIVersion + "/"
+	}
 	for _, name := range sorted(m.Operations) {
 		if uri := m.Operations[name].Input.XMLNamespace.URI; uri != "" && m.isRESTXML() {
 			return uri

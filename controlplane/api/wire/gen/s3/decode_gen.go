@@ -1,0 +1,1293 @@
+// Code generated from gen/models and gen/members/s3.txt; DO NOT EDIT.
+
+package s3
+
+import "github.com/micacloud/mica/controlplane/api/wire/query"
+
+// DecodeQuery implements query.Decodable.
+func (v *AbortIncompleteMultipartUpload) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DaysAfterInitiation":
+			v.DaysAfterInitiation = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *BlockedEncryptionTypes) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "EncryptionType":
+			v.EncryptionType = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Enum(k, valuesEncryptionType); e != nil {
+					v.EncryptionType = append(v.EncryptionType, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *BucketLifecycleConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Rule":
+			v.Rules = []*LifecycleRule{}
+			for _, k := range d.Items(k, "") {
+				e := new(LifecycleRule)
+				e.DecodeQuery(d, k)
+				v.Rules = append(v.Rules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Rules != nil, n, "Rule")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateBucketConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "LocationConstraint":
+			v.LocationConstraint = d.Text(k)
+		case "Location":
+			d.Refuse(k, "false", "0")
+		case "Bucket":
+			d.Refuse(k, "false", "0")
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "Tag") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "x-amz-acl":
+			v.ACL = d.Text(k)
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "CreateBucketConfiguration":
+			if e := new(CreateBucketConfiguration); d.Given(e, k) {
+				v.CreateBucketConfiguration = e
+			}
+		case "x-amz-grant-full-control":
+			d.Refuse(k)
+		case "x-amz-grant-read":
+			d.Refuse(k)
+		case "x-amz-grant-read-acp":
+			d.Refuse(k)
+		case "x-amz-grant-write":
+			d.Refuse(k)
+		case "x-amz-grant-write-acp":
+			d.Refuse(k)
+		case "x-amz-bucket-object-lock-enabled":
+			d.Refuse(k, "false", "0")
+		case "x-amz-object-ownership":
+			v.ObjectOwnership = d.Enum(k, valuesObjectOwnership)
+		case "x-amz-bucket-namespace":
+			d.Default(k, "global")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketEncryptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketLifecycleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketOwnershipControlsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteBucketTaggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeletePublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketAccelerateConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		case "x-amz-request-payer":
+			v.RequestPayer = d.Enum(k, valuesRequestPayer)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketCorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketEncryptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketLifecycleConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketLocationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketLoggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketNotificationConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketOwnershipControlsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketPolicyStatusRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketReplicationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketRequestPaymentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketTaggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketVersioningRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetBucketWebsiteRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetObjectLockConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetPublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *HeadBucketRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *LifecycleExpiration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Date":
+			v.Date = d.Time(k)
+		case "Days":
+			v.Days = d.Int(k, 32)
+		case "ExpiredObjectDeleteMarker":
+			v.ExpiredObjectDeleteMarker = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *LifecycleRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Expiration":
+			if e := new(LifecycleExpiration); d.Given(e, k) {
+				v.Expiration = e
+			}
+		case "ID":
+			v.ID = d.Text(k)
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Filter":
+			if e := new(LifecycleRuleFilter); d.Given(e, k) {
+				v.Filter = e
+			}
+		case "Status":
+			v.Status = d.Enum(k, valuesExpirationStatus)
+		case "Transition":
+			d.Refuse(k, "false", "0")
+		case "NoncurrentVersionTransition":
+			d.Refuse(k, "false", "0")
+		case "NoncurrentVersionExpiration":
+			if e := new(NoncurrentVersionExpiration); d.Given(e, k) {
+				v.NoncurrentVersionExpiration = e
+			}
+		case "AbortIncompleteMultipartUpload":
+			if e := new(AbortIncompleteMultipartUpload); d.Given(e, k) {
+				v.AbortIncompleteMultipartUpload = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Status != nil, n, "Status")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *LifecycleRuleAndOperator) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Tag":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+		case "ObjectSizeGreaterThan":
+			v.ObjectSizeGreaterThan = d.Int(k, 64)
+		case "ObjectSizeLessThan":
+			v.ObjectSizeLessThan = d.Int(k, 64)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *LifecycleRuleFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Prefix":
+			v.Prefix = d.Text(k)
+		case "Tag":
+			if e := new(Tag); d.Given(e, k) {
+				v.Tag = e
+			}
+		case "ObjectSizeGreaterThan":
+			v.ObjectSizeGreaterThan = d.Int(k, 64)
+		case "ObjectSizeLessThan":
+			v.ObjectSizeLessThan = d.Int(k, 64)
+		case "And":
+			if e := new(LifecycleRuleAndOperator); d.Given(e, k) {
+				v.And = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListBucketsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "max-buckets":
+			v.MaxBuckets = d.Int(k, 32)
+			d.InRange(k, v.MaxBuckets, 1, 10000)
+		case "continuation-token":
+			v.ContinuationToken = d.Text(k)
+		case "prefix":
+			v.Prefix = d.Text(k)
+		case "bucket-region":
+			v.BucketRegion = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *NoncurrentVersionExpiration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "NoncurrentDays":
+			v.NoncurrentDays = d.Int(k, 32)
+		case "NewerNoncurrentVersions":
+			v.NewerNoncurrentVersions = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *OwnershipControls) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Rule":
+			v.Rules = []*OwnershipControlsRule{}
+			for _, k := range d.Items(k, "") {
+				e := new(OwnershipControlsRule)
+				e.DecodeQuery(d, k)
+				v.Rules = append(v.Rules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Rules != nil, n, "Rule")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *OwnershipControlsRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ObjectOwnership":
+			v.ObjectOwnership = d.Enum(k, valuesObjectOwnership)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ObjectOwnership != nil, n, "ObjectOwnership")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PublicAccessBlockConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "BlockPublicAcls":
+			v.BlockPublicAcls = d.Bool(k)
+		case "IgnorePublicAcls":
+			v.IgnorePublicAcls = d.Bool(k)
+		case "BlockPublicPolicy":
+			v.BlockPublicPolicy = d.Bool(k)
+		case "RestrictPublicBuckets":
+			v.RestrictPublicBuckets = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "x-amz-acl":
+			v.ACL = d.Text(k)
+		case "AccessControlPolicy":
+			d.Refuse(k, "false", "0")
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-grant-full-control":
+			d.Refuse(k)
+		case "x-amz-grant-read":
+			d.Refuse(k)
+		case "x-amz-grant-read-acp":
+			d.Refuse(k)
+		case "x-amz-grant-write":
+			d.Refuse(k)
+		case "x-amz-grant-write-acp":
+			d.Refuse(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.ACL != nil, n, "x-amz-acl")
+	d.Require(v.Bucket != nil, n, "Bucket")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketEncryptionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "ServerSideEncryptionConfiguration":
+			if e := new(ServerSideEncryptionConfiguration); d.Given(e, k) {
+				v.ServerSideEncryptionConfiguration = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.ServerSideEncryptionConfiguration != nil, n, "ServerSideEncryptionConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketLifecycleConfigurationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "LifecycleConfiguration":
+			if e := new(BucketLifecycleConfiguration); d.Given(e, k) {
+				v.LifecycleConfiguration = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		case "x-amz-transition-default-minimum-object-size":
+			v.TransitionDefaultMinimumObjectSize = d.Enum(k, valuesTransitionDefaultMinimumObjectSize)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.LifecycleConfiguration != nil, n, "LifecycleConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketOwnershipControlsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		case "OwnershipControls":
+			if e := new(OwnershipControls); d.Given(e, k) {
+				v.OwnershipControls = e
+			}
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.OwnershipControls != nil, n, "OwnershipControls")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-confirm-remove-self-bucket-access":
+			v.ConfirmRemoveSelfBucketAccess = d.Bool(k)
+		case "Policy":
+			v.Policy = d.Text(k)
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.Policy != nil, n, "Policy")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketTaggingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "Tagging":
+			if e := new(Tagging); d.Given(e, k) {
+				v.Tagging = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.Tagging != nil, n, "Tagging")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutBucketVersioningRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "x-amz-mfa":
+			d.Refuse(k)
+		case "VersioningConfiguration":
+			if e := new(VersioningConfiguration); d.Given(e, k) {
+				v.VersioningConfiguration = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.VersioningConfiguration != nil, n, "VersioningConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PutPublicAccessBlockRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Bucket":
+			v.Bucket = d.Text(k)
+		case "Content-MD5":
+			v.ContentMD5 = d.Text(k)
+		case "x-amz-sdk-checksum-algorithm":
+			v.ChecksumAlgorithm = d.Enum(k, valuesChecksumAlgorithm)
+		case "PublicAccessBlockConfiguration":
+			if e := new(PublicAccessBlockConfiguration); d.Given(e, k) {
+				v.PublicAccessBlockConfiguration = e
+			}
+		case "x-amz-expected-bucket-owner":
+			v.ExpectedBucketOwner = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Bucket != nil, n, "Bucket")
+	d.Require(v.PublicAccessBlockConfiguration != nil, n, "PublicAccessBlockConfiguration")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ServerSideEncryptionByDefault) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SSEAlgorithm":
+			v.SSEAlgorithm = d.Enum(k, valuesServerSideEncryption)
+		case "KMSMasterKeyID":
+			v.KMSMasterKeyID = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SSEAlgorithm != nil, n, "SSEAlgorithm")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ServerSideEncryptionConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Rule":
+			v.Rules = []*ServerSideEncryptionRule{}
+			for _, k := range d.Items(k, "") {
+				e := new(ServerSideEncryptionRule)
+				e.DecodeQuery(d, k)
+				v.Rules = append(v.Rules, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Rules != nil, n, "Rule")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ServerSideEncryptionRule) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "ApplyServerSideEncryptionByDefault":
+			if e := new(ServerSideEncryptionByDefault); d.Given(e, k) {
+				v.ApplyServerSideEncryptionByDefault = e
+			}
+		case "BucketKeyEnabled":
+			v.BucketKeyEnabled = d.Bool(k)
+		case "BlockedEncryptionTypes":
+			if e := new(BlockedEncryptionTypes); d.Given(e, k) {
+				v.BlockedEncryptionTypes = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+		case "Value":
+			v.Value = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Value != nil, n, "Value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Tagging) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "TagSet":
+			v.TagSet = []*Tag{}
+			for _, k := range d.Items(k, "Tag") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.TagSet = append(v.TagSet, e)
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.TagSet != nil, n, "TagSet")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *VersioningConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "MfaDelete":
+			d.Default(k, "Disabled")
+		case "Status":
+			v.Status = d.Enum(k, valuesBucketVersioningStatus)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+var valuesBucketVersioningStatus = []string{"Enabled", "Suspended"}
+
+var valuesChecksumAlgorithm = []string{"CRC32", "CRC32C", "SHA1", "SHA256", "CRC64NVME", "SHA512", "MD5", "XXHASH64", "XXHASH3", "XXHASH128"}
+
+var valuesEncryptionType = []string{"NONE", "SSE-C"}
+
+var valuesExpirationStatus = []string{"Enabled", "Disabled"}
+
+var valuesObjectOwnership = []string{"BucketOwnerPreferred", "ObjectWriter", "BucketOwnerEnforced"}
+
+var valuesRequestPayer = []string{"requester"}
+
+var valuesServerSideEncryption = []string{"AES256", "aws:fsx", "aws:backup", "aws:kms", "aws:kms:dsse"}
+
+var valuesTransitionDefaultMinimumObjectSize = []string{"varies_by_storage_class", "all_storage_classes_128K"}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateBucketRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateBucketRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketEncryptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketEncryptionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketLifecycleRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketLifecycleRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketOwnershipControlsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketOwnershipControlsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteBucketTaggingRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteBucketTaggingRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeletePublicAccessBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeletePublicAccessBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketAccelerateConfigurationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketAccelerateConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketAclRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketAclRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketCorsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketCorsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketEncryptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketEncryptionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketLifecycleConfigurationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketLifecycleConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketLocationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketLocationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketLoggingRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketLoggingRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketNotificationConfigurationRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketNotificationConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketOwnershipControlsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketOwnershipControlsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketPolicyStatusRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketPolicyStatusRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketReplicationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketReplicationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketRequestPaymentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketRequestPaymentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketTaggingRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketTaggingRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketVersioningRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketVersioningRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetBucketWebsiteRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetBucketWebsiteRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetObjectLockConfigurationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetObjectLockConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetPublicAccessBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetPublicAccessBlockRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *HeadBucketRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *HeadBucketRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListBucketsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListBucketsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketAclRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketAclRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketEncryptionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketEncryptionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketLifecycleConfigurationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketLifecycleConfigurationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketOwnershipControlsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketOwnershipControlsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketPolicyRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketPolicyRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketTaggingRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketTaggingRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutBucketVersioningRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutBucketVersioningRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PutPublicAccessBlockRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PutPublicAccessBlockRequest) Idempotency() (token *string, has bool) { return nil, false }

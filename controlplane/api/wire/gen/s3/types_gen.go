@@ -1,0 +1,827 @@
+// Code generated from gen/models and gen/members/s3.txt; DO NOT EDIT.
+
+// Package s3 holds the generated types of Amazon Simple Storage Service; see package gen.
+package s3
+
+import "time"
+
+// AbortIncompleteMultipartUpload is the structure of that name in the model.
+type AbortIncompleteMultipartUpload struct {
+	DaysAfterInitiation *int64
+}
+
+// AccessControlTranslation is the structure of that name in the model.
+type AccessControlTranslation struct {
+	Owner *string
+}
+
+// BlockedEncryptionTypes is the structure of that name in the model.
+type BlockedEncryptionTypes struct {
+	EncryptionType []string
+}
+
+// Bucket is the structure of that name in the model.
+type Bucket struct {
+	Name         *string
+	CreationDate *time.Time
+	BucketRegion *string
+	BucketArn    *string
+}
+
+// BucketLifecycleConfiguration is the structure of that name in the model.
+type BucketLifecycleConfiguration struct {
+	Rules []*LifecycleRule
+}
+
+// CORSRule is the structure of that name in the model.
+type CORSRule struct {
+	ID             *string
+	AllowedHeaders []string
+	AllowedMethods []string
+	AllowedOrigins []string
+	ExposeHeaders  []string
+	MaxAgeSeconds  *int64
+}
+
+// Condition is the structure of that name in the model.
+type Condition struct {
+	HttpErrorCodeReturnedEquals *string
+	KeyPrefixEquals             *string
+}
+
+// CreateBucketConfiguration is the structure of that name in the model.
+type CreateBucketConfiguration struct {
+	LocationConstraint *string
+	Tags               []*Tag
+}
+
+// CreateBucketOutput is the structure of that name in the model.
+type CreateBucketOutput struct {
+	Location  *string
+	BucketArn *string
+}
+
+// CreateBucketRequest is the structure of that name in the model.
+type CreateBucketRequest struct {
+	ACL                       *string
+	Bucket                    *string
+	CreateBucketConfiguration *CreateBucketConfiguration
+	ObjectOwnership           *string
+}
+
+// DefaultRetention is the structure of that name in the model.
+type DefaultRetention struct {
+	Mode             *string
+	Days             *int64
+	Years            *int64
+	DefaultEventHold *EventHoldDuration
+}
+
+// DeleteBucketEncryptionRequest is the structure of that name in the model.
+type DeleteBucketEncryptionRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteBucketLifecycleRequest is the structure of that name in the model.
+type DeleteBucketLifecycleRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteBucketOwnershipControlsRequest is the structure of that name in the model.
+type DeleteBucketOwnershipControlsRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteBucketPolicyRequest is the structure of that name in the model.
+type DeleteBucketPolicyRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteBucketRequest is the structure of that name in the model.
+type DeleteBucketRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteBucketTaggingRequest is the structure of that name in the model.
+type DeleteBucketTaggingRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// DeleteMarkerReplication is the structure of that name in the model.
+type DeleteMarkerReplication struct {
+	Status *string
+}
+
+// DeletePublicAccessBlockRequest is the structure of that name in the model.
+type DeletePublicAccessBlockRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// Destination is the structure of that name in the model.
+type Destination struct {
+	Bucket                   *string
+	Account                  *string
+	StorageClass             *string
+	AccessControlTranslation *AccessControlTranslation
+	EncryptionConfiguration  *EncryptionConfiguration
+	ReplicationTime          *ReplicationTime
+	Metrics                  *Metrics
+}
+
+// EncryptionConfiguration is the structure of that name in the model.
+type EncryptionConfiguration struct {
+	ReplicaKmsKeyID *string
+}
+
+// ErrorDocument is the structure of that name in the model.
+type ErrorDocument struct {
+	Key *string
+}
+
+// EventBridgeConfiguration is the structure of that name in the model.
+type EventBridgeConfiguration struct {
+}
+
+// EventHoldDuration is the structure of that name in the model.
+type EventHoldDuration struct {
+	Days  *int64
+	Years *int64
+}
+
+// ExistingObjectReplication is the structure of that name in the model.
+type ExistingObjectReplication struct {
+	Status *string
+}
+
+// FilterRule is the structure of that name in the model.
+type FilterRule struct {
+	Name  *string
+	Value *string
+}
+
+// GetBucketAccelerateConfigurationOutput is the structure of that name in the model.
+type GetBucketAccelerateConfigurationOutput struct {
+	Status         *string
+	RequestCharged *string
+}
+
+// GetBucketAccelerateConfigurationRequest is the structure of that name in the model.
+type GetBucketAccelerateConfigurationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+	RequestPayer        *string
+}
+
+// GetBucketAclOutput is the structure of that name in the model.
+type GetBucketAclOutput struct {
+	Owner  *Owner
+	Grants []*Grant
+}
+
+// GetBucketAclRequest is the structure of that name in the model.
+type GetBucketAclRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketCorsOutput is the structure of that name in the model.
+type GetBucketCorsOutput struct {
+	CORSRules []*CORSRule
+}
+
+// GetBucketCorsRequest is the structure of that name in the model.
+type GetBucketCorsRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketEncryptionOutput is the structure of that name in the model.
+type GetBucketEncryptionOutput struct {
+	ServerSideEncryptionConfiguration *ServerSideEncryptionConfiguration
+}
+
+// GetBucketEncryptionRequest is the structure of that name in the model.
+type GetBucketEncryptionRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketLifecycleConfigurationOutput is the structure of that name in the model.
+type GetBucketLifecycleConfigurationOutput struct {
+	Rules                              []*LifecycleRule
+	TransitionDefaultMinimumObjectSize *string
+}
+
+// GetBucketLifecycleConfigurationRequest is the structure of that name in the model.
+type GetBucketLifecycleConfigurationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketLocationOutput is the structure of that name in the model.
+type GetBucketLocationOutput struct {
+	LocationConstraint *string
+}
+
+// GetBucketLocationRequest is the structure of that name in the model.
+type GetBucketLocationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketLoggingOutput is the structure of that name in the model.
+type GetBucketLoggingOutput struct {
+	LoggingEnabled *LoggingEnabled
+}
+
+// GetBucketLoggingRequest is the structure of that name in the model.
+type GetBucketLoggingRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketNotificationConfigurationRequest is the structure of that name in the model.
+type GetBucketNotificationConfigurationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketOwnershipControlsOutput is the structure of that name in the model.
+type GetBucketOwnershipControlsOutput struct {
+	OwnershipControls *OwnershipControls
+}
+
+// GetBucketOwnershipControlsRequest is the structure of that name in the model.
+type GetBucketOwnershipControlsRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketPolicyOutput is the structure of that name in the model.
+type GetBucketPolicyOutput struct {
+	Policy *string
+}
+
+// GetBucketPolicyRequest is the structure of that name in the model.
+type GetBucketPolicyRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketPolicyStatusOutput is the structure of that name in the model.
+type GetBucketPolicyStatusOutput struct {
+	PolicyStatus *PolicyStatus
+}
+
+// GetBucketPolicyStatusRequest is the structure of that name in the model.
+type GetBucketPolicyStatusRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketReplicationOutput is the structure of that name in the model.
+type GetBucketReplicationOutput struct {
+	ReplicationConfiguration *ReplicationConfiguration
+}
+
+// GetBucketReplicationRequest is the structure of that name in the model.
+type GetBucketReplicationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketRequestPaymentOutput is the structure of that name in the model.
+type GetBucketRequestPaymentOutput struct {
+	Payer *string
+}
+
+// GetBucketRequestPaymentRequest is the structure of that name in the model.
+type GetBucketRequestPaymentRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketTaggingOutput is the structure of that name in the model.
+type GetBucketTaggingOutput struct {
+	TagSet []*Tag
+}
+
+// GetBucketTaggingRequest is the structure of that name in the model.
+type GetBucketTaggingRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketVersioningOutput is the structure of that name in the model.
+type GetBucketVersioningOutput struct {
+	Status    *string
+	MFADelete *string
+}
+
+// GetBucketVersioningRequest is the structure of that name in the model.
+type GetBucketVersioningRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetBucketWebsiteOutput is the structure of that name in the model.
+type GetBucketWebsiteOutput struct {
+	RedirectAllRequestsTo *RedirectAllRequestsTo
+	IndexDocument         *IndexDocument
+	ErrorDocument         *ErrorDocument
+	RoutingRules          []*RoutingRule
+}
+
+// GetBucketWebsiteRequest is the structure of that name in the model.
+type GetBucketWebsiteRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetObjectLockConfigurationOutput is the structure of that name in the model.
+type GetObjectLockConfigurationOutput struct {
+	ObjectLockConfiguration *ObjectLockConfiguration
+}
+
+// GetObjectLockConfigurationRequest is the structure of that name in the model.
+type GetObjectLockConfigurationRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// GetPublicAccessBlockOutput is the structure of that name in the model.
+type GetPublicAccessBlockOutput struct {
+	PublicAccessBlockConfiguration *PublicAccessBlockConfiguration
+}
+
+// GetPublicAccessBlockRequest is the structure of that name in the model.
+type GetPublicAccessBlockRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// Grant is the structure of that name in the model.
+type Grant struct {
+	Grantee    *Grantee
+	Permission *string
+}
+
+// Grantee is the structure of that name in the model.
+type Grantee struct {
+	DisplayName  *string
+	EmailAddress *string
+	ID           *string
+	Type         *string
+	URI          *string
+}
+
+// HeadBucketOutput is the structure of that name in the model.
+type HeadBucketOutput struct {
+	BucketArn          *string
+	BucketLocationType *string
+	BucketLocationName *string
+	BucketRegion       *string
+	AccessPointAlias   *bool
+}
+
+// HeadBucketRequest is the structure of that name in the model.
+type HeadBucketRequest struct {
+	Bucket              *string
+	ExpectedBucketOwner *string
+}
+
+// IndexDocument is the structure of that name in the model.
+type IndexDocument struct {
+	Suffix *string
+}
+
+// LambdaFunctionConfiguration is the structure of that name in the model.
+type LambdaFunctionConfiguration struct {
+	Id                *string
+	LambdaFunctionArn *string
+	Events            []string
+	Filter            *NotificationConfigurationFilter
+}
+
+// LifecycleExpiration is the structure of that name in the model.
+type LifecycleExpiration struct {
+	Date                      *time.Time
+	Days                      *int64
+	ExpiredObjectDeleteMarker *bool
+}
+
+// LifecycleRule is the structure of that name in the model.
+type LifecycleRule struct {
+	Expiration                     *LifecycleExpiration
+	ID                             *string
+	Prefix                         *string
+	Filter                         *LifecycleRuleFilter
+	Status                         *string
+	Transitions                    []*Transition
+	NoncurrentVersionTransitions   []*NoncurrentVersionTransition
+	NoncurrentVersionExpiration    *NoncurrentVersionExpiration
+	AbortIncompleteMultipartUpload *AbortIncompleteMultipartUpload
+}
+
+// LifecycleRuleAndOperator is the structure of that name in the model.
+type LifecycleRuleAndOperator struct {
+	Prefix                *string
+	Tags                  []*Tag
+	ObjectSizeGreaterThan *int64
+	ObjectSizeLessThan    *int64
+}
+
+// LifecycleRuleFilter is the structure of that name in the model.
+type LifecycleRuleFilter struct {
+	Prefix                *string
+	Tag                   *Tag
+	ObjectSizeGreaterThan *int64
+	ObjectSizeLessThan    *int64
+	And                   *LifecycleRuleAndOperator
+}
+
+// ListBucketsOutput is the structure of that name in the model.
+type ListBucketsOutput struct {
+	Buckets           []*Bucket
+	Owner             *Owner
+	ContinuationToken *string
+	Prefix            *string
+}
+
+// ListBucketsRequest is the structure of that name in the model.
+type ListBucketsRequest struct {
+	MaxBuckets        *int64
+	ContinuationToken *string
+	Prefix            *string
+	BucketRegion      *string
+}
+
+// LoggingEnabled is the structure of that name in the model.
+type LoggingEnabled struct {
+	TargetBucket          *string
+	TargetGrants          []*TargetGrant
+	TargetPrefix          *string
+	TargetObjectKeyFormat *TargetObjectKeyFormat
+}
+
+// Metrics is the structure of that name in the model.
+type Metrics struct {
+	Status         *string
+	EventThreshold *ReplicationTimeValue
+}
+
+// NoncurrentVersionExpiration is the structure of that name in the model.
+type NoncurrentVersionExpiration struct {
+	NoncurrentDays          *int64
+	NewerNoncurrentVersions *int64
+}
+
+// NoncurrentVersionTransition is the structure of that name in the model.
+type NoncurrentVersionTransition struct {
+	NoncurrentDays          *int64
+	StorageClass            *string
+	NewerNoncurrentVersions *int64
+}
+
+// NotificationConfiguration is the structure of that name in the model.
+type NotificationConfiguration struct {
+	TopicConfigurations          []*TopicConfiguration
+	QueueConfigurations          []*QueueConfiguration
+	LambdaFunctionConfigurations []*LambdaFunctionConfiguration
+	EventBridgeConfiguration     *EventBridgeConfiguration
+}
+
+// NotificationConfigurationFilter is the structure of that name in the model.
+type NotificationConfigurationFilter struct {
+	Key *S3KeyFilter
+}
+
+// ObjectLockConfiguration is the structure of that name in the model.
+type ObjectLockConfiguration struct {
+	ObjectLockEnabled *string
+	Rule              *ObjectLockRule
+}
+
+// ObjectLockRule is the structure of that name in the model.
+type ObjectLockRule struct {
+	DefaultRetention *DefaultRetention
+}
+
+// Owner is the structure of that name in the model.
+type Owner struct {
+	DisplayName *string
+	ID          *string
+}
+
+// OwnershipControls is the structure of that name in the model.
+type OwnershipControls struct {
+	Rules []*OwnershipControlsRule
+}
+
+// OwnershipControlsRule is the structure of that name in the model.
+type OwnershipControlsRule struct {
+	ObjectOwnership *string
+}
+
+// PartitionedPrefix is the structure of that name in the model.
+type PartitionedPrefix struct {
+	PartitionDateSource *string
+}
+
+// PolicyStatus is the structure of that name in the model.
+type PolicyStatus struct {
+	IsPublic *bool
+}
+
+// PublicAccessBlockConfiguration is the structure of that name in the model.
+type PublicAccessBlockConfiguration struct {
+	BlockPublicAcls       *bool
+	IgnorePublicAcls      *bool
+	BlockPublicPolicy     *bool
+	RestrictPublicBuckets *bool
+}
+
+// PutBucketAclRequest is the structure of that name in the model.
+type PutBucketAclRequest struct {
+	ACL                 *string
+	Bucket              *string
+	ContentMD5          *string
+	ChecksumAlgorithm   *string
+	ExpectedBucketOwner *string
+}
+
+// PutBucketEncryptionRequest is the structure of that name in the model.
+type PutBucketEncryptionRequest struct {
+	Bucket                            *string
+	ContentMD5                        *string
+	ChecksumAlgorithm                 *string
+	ServerSideEncryptionConfiguration *ServerSideEncryptionConfiguration
+	ExpectedBucketOwner               *string
+}
+
+// PutBucketLifecycleConfigurationOutput is the structure of that name in the model.
+type PutBucketLifecycleConfigurationOutput struct {
+	TransitionDefaultMinimumObjectSize *string
+}
+
+// PutBucketLifecycleConfigurationRequest is the structure of that name in the model.
+type PutBucketLifecycleConfigurationRequest struct {
+	Bucket                             *string
+	ChecksumAlgorithm                  *string
+	LifecycleConfiguration             *BucketLifecycleConfiguration
+	ExpectedBucketOwner                *string
+	TransitionDefaultMinimumObjectSize *string
+}
+
+// PutBucketOwnershipControlsRequest is the structure of that name in the model.
+type PutBucketOwnershipControlsRequest struct {
+	Bucket              *string
+	ContentMD5          *string
+	ExpectedBucketOwner *string
+	OwnershipControls   *OwnershipControls
+	ChecksumAlgorithm   *string
+}
+
+// PutBucketPolicyRequest is the structure of that name in the model.
+type PutBucketPolicyRequest struct {
+	Bucket                        *string
+	ContentMD5                    *string
+	ChecksumAlgorithm             *string
+	ConfirmRemoveSelfBucketAccess *bool
+	Policy                        *string
+	ExpectedBucketOwner           *string
+}
+
+// PutBucketTaggingRequest is the structure of that name in the model.
+type PutBucketTaggingRequest struct {
+	Bucket              *string
+	ContentMD5          *string
+	ChecksumAlgorithm   *string
+	Tagging             *Tagging
+	ExpectedBucketOwner *string
+}
+
+// PutBucketVersioningRequest is the structure of that name in the model.
+type PutBucketVersioningRequest struct {
+	Bucket                  *string
+	ContentMD5              *string
+	ChecksumAlgorithm       *string
+	VersioningConfiguration *VersioningConfiguration
+	ExpectedBucketOwner     *string
+}
+
+// PutPublicAccessBlockRequest is the structure of that name in the model.
+type PutPublicAccessBlockRequest struct {
+	Bucket                         *string
+	ContentMD5                     *string
+	ChecksumAlgorithm              *string
+	PublicAccessBlockConfiguration *PublicAccessBlockConfiguration
+	ExpectedBucketOwner            *string
+}
+
+// QueueConfiguration is the structure of that name in the model.
+type QueueConfiguration struct {
+	Id       *string
+	QueueArn *string
+	Events   []string
+	Filter   *NotificationConfigurationFilter
+}
+
+// Redirect is the structure of that name in the model.
+type Redirect struct {
+	HostName             *string
+	HttpRedirectCode     *string
+	Protocol             *string
+	ReplaceKeyPrefixWith *string
+	ReplaceKeyWith       *string
+}
+
+// RedirectAllRequestsTo is the structure of that name in the model.
+type RedirectAllRequestsTo struct {
+	HostName *string
+	Protocol *string
+}
+
+// ReplicaModifications is the structure of that name in the model.
+type ReplicaModifications struct {
+	Status *string
+}
+
+// ReplicationConfiguration is the structure of that name in the model.
+type ReplicationConfiguration struct {
+	Role  *string
+	Rules []*ReplicationRule
+}
+
+// ReplicationRule is the structure of that name in the model.
+type ReplicationRule struct {
+	ID                        *string
+	Priority                  *int64
+	Prefix                    *string
+	Filter                    *ReplicationRuleFilter
+	Status                    *string
+	SourceSelectionCriteria   *SourceSelectionCriteria
+	ExistingObjectReplication *ExistingObjectReplication
+	Destination               *Destination
+	DeleteMarkerReplication   *DeleteMarkerReplication
+}
+
+// ReplicationRuleAndOperator is the structure of that name in the model.
+type ReplicationRuleAndOperator struct {
+	Prefix *string
+	Tags   []*Tag
+}
+
+// ReplicationRuleFilter is the structure of that name in the model.
+type ReplicationRuleFilter struct {
+	Prefix *string
+	Tag    *Tag
+	And    *ReplicationRuleAndOperator
+}
+
+// ReplicationTime is the structure of that name in the model.
+type ReplicationTime struct {
+	Status *string
+	Time   *ReplicationTimeValue
+}
+
+// ReplicationTimeValue is the structure of that name in the model.
+type ReplicationTimeValue struct {
+	Minutes *int64
+}
+
+// RoutingRule is the structure of that name in the model.
+type RoutingRule struct {
+	Condition *Condition
+	Redirect  *Redirect
+}
+
+// S3KeyFilter is the structure of that name in the model.
+type S3KeyFilter struct {
+	FilterRules []*FilterRule
+}
+
+// ServerSideEncryptionByDefault is the structure of that name in the model.
+type ServerSideEncryptionByDefault struct {
+	SSEAlgorithm   *string
+	KMSMasterKeyID *string
+}
+
+// ServerSideEncryptionConfiguration is the structure of that name in the model.
+type ServerSideEncryptionConfiguration struct {
+	Rules []*ServerSideEncryptionRule
+}
+
+// ServerSideEncryptionRule is the structure of that name in the model.
+type ServerSideEncryptionRule struct {
+	ApplyServerSideEncryptionByDefault *ServerSideEncryptionByDefault
+	BucketKeyEnabled                   *bool
+	BlockedEncryptionTypes             *BlockedEncryptionTypes
+}
+
+// SimplePrefix is the structure of that name in the model.
+type SimplePrefix struct {
+}
+
+// SourceSelectionCriteria is the structure of that name in the model.
+type SourceSelectionCriteria struct {
+	SseKmsEncryptedObjects *SseKmsEncryptedObjects
+	ReplicaModifications   *ReplicaModifications
+}
+
+// SseKmsEncryptedObjects is the structure of that name in the model.
+type SseKmsEncryptedObjects struct {
+	Status *string
+}
+
+// Tag is the structure of that name in the model.
+type Tag struct {
+	Key   *string
+	Value *string
+}
+
+// Tagging is the structure of that name in the model.
+type Tagging struct {
+	TagSet []*Tag
+}
+
+// TargetGrant is the structure of that name in the model.
+type TargetGrant struct {
+	Grantee    *Grantee
+	Permission *string
+}
+
+// TargetObjectKeyFormat is the structure of that name in the model.
+type TargetObjectKeyFormat struct {
+	SimplePrefix      *SimplePrefix
+	PartitionedPrefix *PartitionedPrefix
+}
+
+// TopicConfiguration is the structure of that name in the model.
+type TopicConfiguration struct {
+	Id       *string
+	TopicArn *string
+	Events   []string
+	Filter   *NotificationConfigurationFilter
+}
+
+// Transition is the structure of that name in the model.
+type Transition struct {
+	Date         *time.Time
+	Days         *int64
+	StorageClass *string
+}
+
+// VersioningConfiguration is the structure of that name in the model.
+type VersioningConfiguration struct {
+	Status *string
+}
+
+// DeleteBucketResult is the answer to DeleteBucket, which says no more than that it succeeded.
+type DeleteBucketResult struct{}
+
+// DeleteBucketEncryptionResult is the answer to DeleteBucketEncryption, which says no more than that it succeeded.
+type DeleteBucketEncryptionResult struct{}
+
+// DeleteBucketLifecycleResult is the answer to DeleteBucketLifecycle, which says no more than that it succeeded.
+type DeleteBucketLifecycleResult struct{}
+
+// DeleteBucketOwnershipControlsResult is the answer to DeleteBucketOwnershipControls, which says no more than that it succeeded.
+type DeleteBucketOwnershipControlsResult struct{}
+
+// DeleteBucketPolicyResult is the answer to DeleteBucketPolicy, which says no more than that it succeeded.
+type DeleteBucketPolicyResult struct{}
+
+// DeleteBucketTaggingResult is the answer to DeleteBucketTagging, which says no more than that it succeeded.
+type DeleteBucketTaggingResult struct{}
+
+// DeletePublicAccessBlockResult is the answer to DeletePublicAccessBlock, which says no more than that it succeeded.
+type DeletePublicAccessBlockResult struct{}
+
+// PutBucketAclResult is the answer to PutBucketAcl, which says no more than that it succeeded.
+type PutBucketAclResult struct{}
+
+// PutBucketEncryptionResult is the answer to PutBucketEncryption, which says no more than that it succeeded.
+type PutBucketEncryptionResult struct{}
+
+// PutBucketOwnershipControlsResult is the answer to PutBucketOwnershipControls, which says no more than that it succeeded.
+type PutBucketOwnershipControlsResult struct{}
+
+// PutBucketPolicyResult is the answer to PutBucketPolicy, which says no more than that it succeeded.
+type PutBucketPolicyResult struct{}
+
+// PutBucketTaggingResult is the answer to PutBucketTagging, which says no more than that it succeeded.
+type PutBucketTaggingResult struct{}
+
+// PutBucketVersioningResult is the answer to PutBucketVersioning, which says no more than that it succeeded.
+type PutBucketVersioningResult struct{}
+
+// PutPublicAccessBlockResult is the answer to PutPublicAccessBlock, which says no more than that it succeeded.
+type PutPublicAccessBlockResult struct{}

@@ -1,0 +1,80 @@
+package model
+
+import (
+	"time"
+
+	"github.com/micacloud/mica/internal/arn"
+)
+
+// The values of Bucket.Versioning, which is empty until versioning is first enabled.
+const (
+	VersioningEnabled   = "Enabled"
+	VersioningSuspended = "Suspended"
+)
+
+// OwnerEnforced is the value of Bucket.Ownership that turns ACLs off.
+const OwnerEnforced = "BucketOwnerEnforced"
+
+// Bucket is an S3 bucket. Its objects are in an object store, not in the state.
+type Bucket struct {
+	Name string // unique in the cloud
+	Owned
+	// Store identifies the directory or external store that has the objects.
+	Store string
+	// ID is the bucket's name in that store. It is never reused, and clients never see it.
+	ID      string
+	Created time.Time
+	Tags    Tags
+
+	Versioning string
+	Policy     string // as iam.BindPolicy returned it
+	Public     bool   // Policy allows something to everybody
+	// Block is the public access block. HasBlock tells one that blocks nothing from none.
+	Block     PublicAccessBlock
+	HasBlock  bool
+	Ownership string
+	// LogDelivery says that the ACL is log-delivery-write instead of private.
+	LogDelivery bool
+
+	Lifecycle []BucketRule
+	// TransitionMinimum is only returned with the rules, because there are no transitions.
+	TransitionMinimum string
+}
+
+// ARN returns the bucket's ARN.
+func (b *Bucket) ARN() string { return BucketARN(b.Name) }
+
+// BucketARN returns the ARN of a bucket, or of an object given as BUCKET/KEY.
+func BucketARN(name string) string { return arn.Of("s3", "", "", name) }
+
+// PublicAccessBlock has S3's four settings against public access.
+type PublicAccessBlock struct {
+	BlockACLs, IgnoreACLs, BlockPolicy, Restrict bool
+}
+
+// The forms in which a BucketRule's filter was written. Clients expect to read the same form back.
+const (
+	FilterEmpty  = "empty"  // <Filter/>
+	FilterSingle = "single" // <Filter> with one condition
+	FilterAnd    = "and"    // <Filter><And>
+	FilterLegacy = "legacy" // <Prefix> in the rule itself
+)
+
+// BucketRule is a lifecycle rule. Zero values mean that a condition or action is absent.
+type BucketRule struct {
+	ID      string
+	Enabled bool
+
+	Filter          string
+	Prefix          string
+	Tags            Tags
+	Larger, Smaller int64 // exclusive bounds on the size in bytes
+	HasLarger       bool  // because 0 is a bound too
+
+	Days           int64 // after which a current version expires
+	Date           time.Time
+	DeleteMarkers  bool // removes delete markers that have no older version
+	NoncurrentDays int64
+	KeepNoncurrent int64 // the number of newest noncurrent versions that never expire
+	UploadDays     int64 // after which an incomplete multipart upload is aborted
+}
