@@ -1,0 +1,106 @@
+package objects
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Version is a version of an object, or a delete marker.
+type Version struct {
+	Key          string
+	ID           string `xml:"VersionId"`
+	ETag         string
+	Size         int64
+	Modified     time.Time `xml:"LastModified"`
+	IsLatest     bool
+	DeleteMarker bool `xml:"-"`
+}
+
+type versionPage struct {
+	Versions    []Version `xml:"Version"`
+	Markers     []Version `xml:"DeleteMarker"`
+	IsTruncated bool
+	NextKey     string `xml:"NextKeyMarker"`
+	NextVersion string `xml:"NextVersionIdMarker"`
+}
+
+// Histories yields all versions of each key with a prefix, the newest first. Keys are in ascending order.
+func (b Bucket) Histories(ctx context.Context, prefix string) iter.Seq2[[]Version, error] {
+	return func(yield func([]Version, error) bool) {
+		r := Request{Ticket: Ticket{Operation: "ListObjectVersions"}, Method: http.MethodGet, Query: url.Values{"prefix": {prefix}}}
+		var history []Version
+		for more := true; more; {
+			var page versionPage
+			if _, err := b.Call(ctx, r, &page); err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, v := range page.merged() {
+				if len(history) > 0 && history[0].Key != v.Key {
+					if !yield(history, nil) {
+						return
+					}
+					history = nil
+				}
+				history = append(history, v)
+			}
+			more = page.IsTruncated
+			r.Query.Set("key-marker", page.NextKey)
+			r.Query.Set("version-id-marker", page.NextVersion)
+		}
+		if len(history) > 0 {
+			yield(history, nil)
+		}
+	}
+}
+
+func (p *versionPage) merged() []Version {
+	for i := range p.Markers {
+		p.Markers[i].DeleteMarker = true
+	}
+	all := slices.Concat(p.Versions, p.Markers)
+	rank := map[bool]int{true: 0, false: 1}
+	slices.SortStableFunc(all, func(a, b Version) int {
+		return cmp.Or(strings.Compare(a.Key, b.Key), rank[a.IsLatest]-rank[b.IsLatest], b.Modified.Compare(a.Modified))
+	})
+	return all
+}
+
+// Upload is a multipart upload that is neither completed nor aborted.
+type Upload struct {
+	Key       string
+	ID        string `xml:"UploadId"`
+	Initiated time.Time
+}
+
+// Uploads returns the bucket's uploads.
+func (b Bucket) Uploads(ctx context.Context) (all []Upload, err error) {
+	r := Request{Ticket: Ticket{Operation: "ListMultipartUploads"}, Method: http.MethodGet}
+	for {
+		var page struct {
+			Uploads     []Upload `xml:"Upload"`
+			IsTruncated bool
+			NextKey     string `xml:"NextKeyMarker"`
+			NextUpload  string `xml:"NextUploadIdMarker"`
+		}
+		_, err := b.Call(ctx, r, &page)
+		if all = append(all, page.Uploads...); err != nil || !page.IsTruncated {
+			return all, err
+		}
+		r.Query = url.Values{"key-marker": {page.NextKey}, "upload-id-marker": {page.NextUpload}}
+	}
+}
+
+// Abort deletes an upload and its parts.
+func (b Bucket) Abort(ctx context.Context, u Upload) error {
+	r := ForVersion("AbortMultipartUpload", http.MethodDelete, u.Key, "")
+	r.Query.Set("uploadId", u.ID)
+	_, err := b.Call(ctx, r, nil)
+	return err
+}

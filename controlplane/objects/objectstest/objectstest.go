@@ -1,0 +1,45 @@
+// Package objectstest gives tests a real object engine, which is the test program itself in a child process.
+package objectstest
+
+import (
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/objects/engine"
+)
+
+const engineArg = "object-engine"
+
+// Main must be the first call in TestMain. It does not return in the engine's process.
+func Main() {
+	if len(os.Args) != 2 || os.Args[1] != engineArg {
+		return
+	}
+	if err := engine.Main(os.Stdin, os.Stdout); err != nil {
+		fmt.Println(err)
+		os.Exit(1)
+	}
+	os.Exit(0)
+}
+
+// New returns a server's way to a store, for kit.Env.Objects. The zero Location is a new directory.
+func New(t testing.TB, at objects.Location) *objects.Router {
+	t.Helper()
+	if at == (objects.Location{}) {
+		at.Dir = t.TempDir()
+	}
+	run, err := os.MkdirTemp("", "s3") // the path of a socket must be short
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := objects.NewProcess(at, filepath.Join(run, "s3.sock"), []string{engineArg}, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	t.Cleanup(func() {
+		p.Close()
+		os.RemoveAll(run)
+	})
+	return &objects.Router{Location: at, Local: p}
+}

@@ -1,0 +1,184 @@
+package objects
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// EngineConfig is the first line of the engine's standard input. The engine exits when that input is closed.
+type EngineConfig struct {
+	Location Location
+	Socket   string
+	Secret   string // the value of HeaderSecret
+}
+
+// EngineReady is the line that the engine prints when it accepts connections.
+const EngineReady = "ready"
+
+const (
+	// engineNice lets the API and Raft run first while uploads are hashed.
+	engineNice   = 10
+	startTimeout = time.Minute
+)
+
+// Process is this server's engine. It starts with the first request, and again with the first request after it has exited.
+type Process struct {
+	config    EngineConfig
+	args      []string
+	log       *slog.Logger
+	transport *http.Transport
+
+	mu     sync.Mutex
+	child  *os.Process
+	exited chan struct{}
+	closed bool
+}
+
+// NewProcess returns an engine that this program becomes when it is run with args.
+func NewProcess(at Location, socket string, args []string, log *slog.Logger) *Process {
+	p := &Process{config: EngineConfig{at, socket, rand.Text()}, args: args, log: log}
+	p.transport = &http.Transport{DialContext: p.dial, MaxIdleConnsPerHost: 64, IdleConnTimeout: time.Minute, DisableCompression: true}
+	return p
+}
+
+// RoundTrip sends a request to the engine. It adds a header to the request.
+func (p *Process) RoundTrip(r *http.Request) (*http.Response, error) {
+	r.Header.Set(HeaderSecret, p.config.Secret)
+	return p.transport.RoundTrip(r)
+}
+
+func (p *Process) dial(ctx context.Context, _, _ string) (net.Conn, error) {
+	if err := p.ensureRunning(); err != nil {
+		return nil, err
+	}
+	c, err := new(net.Dialer).DialContext(ctx, "unix", p.config.Socket)
+	if err != nil {
+		return nil, err
+	}
+	return &engineConn{Conn: c, closed: make(chan struct{})}, nil
+}
+
+func (p *Process) ensureRunning() error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.closed {
+		return errors.New("the server is shutting down")
+	}
+	if p.child != nil {
+		select {
+		case <-p.exited:
+		default:
+			return nil
+		}
+	}
+	if err := p.start(); err != nil {
+		return fmt.Errorf("start the object engine: %w", err)
+	}
+	return nil
+}
+
+func (p *Process) start() error {
+	c := exec.Command("/proc/self/exe", p.args...) // the file may be a newer program's by now
+	c.Args[0], c.Dir, c.SysProcAttr = "mica", "/", &syscall.SysProcAttr{Setpgid: true}
+	in, err := c.StdinPipe()
+	if err != nil {
+		return err
+	}
+	out, err := c.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	c.Stderr = c.Stdout
+	if err := c.Start(); err != nil {
+		return err
+	}
+	defer time.AfterFunc(startTimeout, func() { _ = c.Process.Kill() }).Stop()
+	_ = json.NewEncoder(in).Encode(p.config) // if the engine has exited, its output says why
+	lines, last := bufio.NewScanner(out), ""
+	for last != EngineReady {
+		if !lines.Scan() {
+			return fmt.Errorf("%s (%v)", last, c.Wait())
+		}
+		last = lines.Text()
+	}
+	_ = syscall.Setpriority(syscall.PRIO_PGRP, c.Process.Pid, engineNice) // only a preference
+	exited := make(chan struct{})
+	p.child, p.exited = c.Process, exited
+	go func() {
+		defer close(exited)
+		for lines.Scan() {
+			p.log.Error("the object engine reports an error", "err", lines.Text())
+		}
+		_, _ = io.Copy(io.Discard, out) // after a line that was too long
+		p.log.Info("the object engine has exited", "status", c.Wait())
+	}()
+	return nil
+}
+
+// Kill ends the engine at once, which is always safe. The next request starts a new engine.
+func (p *Process) Kill() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.child != nil {
+		_ = p.child.Kill() // it may have exited
+		<-p.exited
+	}
+	p.transport.CloseIdleConnections()
+}
+
+// Close ends the engine for good.
+func (p *Process) Close() {
+	p.mu.Lock()
+	p.closed = true
+	p.mu.Unlock()
+	p.Kill()
+}
+
+// engineConn delays the report of a failed write. When the engine refuses an upload, it responds and closes the connection,
+// and net/http would otherwise sometimes return the broken pipe instead of that response.
+type engineConn struct {
+	net.Conn
+	once   sync.Once
+	closed chan struct{}
+}
+
+func (c *engineConn) Write(b []byte) (int, error) {
+	n, err := c.Conn.Write(b)
+	if err != nil {
+		select {
+		case <-c.closed:
+		case <-time.After(5 * time.Second):
+		}
+	}
+	return n, err
+}
+
+// ReadFrom sends a request's body in larger pieces than net/http would.
+func (c *engineConn) ReadFrom(r io.Reader) (int64, error) { return Copy(c, r) }
+
+func (c *engineConn) Close() error {
+	c.once.Do(func() { close(c.closed) })
+	return c.Conn.Close()
+}
+
+var copyBuffers = sync.Pool{New: func() any { return new([256 << 10]byte) }}
+
+// Copy is io.Copy with a large, reused buffer.
+func Copy(w io.Writer, r io.Reader) (int64, error) {
+	b := copyBuffers.Get().(*[256 << 10]byte)
+	defer copyBuffers.Put(b)
+	return io.CopyBuffer(struct{ io.Writer }{w}, struct{ io.Reader }{r}, b[:])
+}

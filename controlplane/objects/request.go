@@ -1,0 +1,92 @@
+// Package objects connects a server to the engine that stores S3 objects. It starts the engine's process, finds the server
+// that has a bucket's store, and has a client for Mica's own use. DESIGN.md describes the whole path of a request.
+package objects
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/url"
+	"time"
+)
+
+// The headers that a request to the engine has besides those of S3.
+const (
+	HeaderTicket = "Mica-Ticket"
+	HeaderSecret = "Mica-Secret"
+)
+
+// Ticket tells the engine what to do. The engine checks no signatures and no policies: it obeys the ticket.
+type Ticket struct {
+	Operation string // S3's name
+	// Versioning is model.Bucket.Versioning.
+	Versioning string `json:",omitempty"`
+	// Limit is the owner's quota in bytes. Nil is no limit.
+	Limit *int64 `json:",omitempty"`
+	// Source is the object that a copy reads.
+	Source *Source `json:",omitempty"`
+	// Chunks lets the engine check a body whose chunks are signed.
+	Chunks *ChunkSigning `json:",omitempty"`
+	// Restore gives a new version the identity that it had before a backup. An external store ignores it.
+	Restore *Identity `json:",omitempty"`
+}
+
+// Source names a version of an object. An empty Version is the current one.
+type Source struct{ BucketID, Key, Version string }
+
+// ChunkSigning has the inputs of the signatures in an aws-chunked body.
+type ChunkSigning struct {
+	Key    []byte // the derived signing key
+	Seed   string // the request's signature
+	Region string
+	Time   time.Time
+}
+
+// Identity is a version's ID and time.
+type Identity struct {
+	Version  string
+	Modified time.Time
+}
+
+// NullVersion is the ID of a version that was written while versioning was not enabled.
+const NullVersion = "null"
+
+// ParseTicket reads the value of HeaderTicket.
+func ParseTicket(header string) (*Ticket, error) {
+	text, err := base64.StdEncoding.DecodeString(header)
+	if err != nil {
+		return nil, err
+	}
+	t := new(Ticket)
+	return t, json.Unmarshal(text, t)
+}
+
+// Request is an S3 request to the engine, without its bucket.
+type Request struct {
+	Ticket
+	Method string
+	Key    string
+	Query  url.Values
+	Header http.Header
+	Body   io.Reader
+	Length int64 // of Body; -1 if it is unknown
+}
+
+// HTTP returns the request as the engine receives it.
+func (r Request) HTTP(ctx context.Context, bucketID string) *http.Request {
+	out := &http.Request{
+		Method: r.Method, Header: r.Header.Clone(), ContentLength: r.Length,
+		URL: &url.URL{Scheme: "http", Host: "engine", Path: "/" + bucketID + "/" + r.Key, RawQuery: r.Query.Encode()},
+	}
+	if r.Length != 0 {
+		out.Body = io.NopCloser(r.Body)
+	}
+	if out.Header == nil {
+		out.Header = http.Header{}
+	}
+	text, _ := json.Marshal(r.Ticket) // it has no value that can fail
+	out.Header.Set(HeaderTicket, base64.StdEncoding.EncodeToString(text))
+	return out.WithContext(ctx)
+}
