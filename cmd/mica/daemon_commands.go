@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/objects/engine"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
@@ -97,6 +98,14 @@ func blocksCommand() *cobra.Command {
 			run, _ := cmd.Flags().GetString("run-dir")
 			return daemon.RunBlockServer(cmd.Context(), run)
 		},
+	}
+}
+
+func objectsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "objects", Short: "Store S3 objects for a server", Args: cobra.NoArgs, Hidden: true,
+		Long: "Store S3 objects for a server. The server starts this process at the first S3 request, and it exits with the\nserver.",
+		RunE: func(cmd *cobra.Command, _ []string) error { return engine.Main(cmd.InOrStdin(), cmd.OutOrStdout()) },
 	}
 }
 

@@ -53,7 +53,7 @@ func root() *cobra.Command {
 	c.AddCommand(passwordCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
 	c.AddCommand(cdCommand(), hardwareCommand())
-	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), instanceCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
+	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), objectsCommand(), instanceCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
 	refuseUnknown(c)
 	groupCommands(c)
 	completeNames(c)

@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/objects/gateway"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -74,6 +75,9 @@ func New(c Config) (*Server, error) {
 	c.Services.Log = c.Log
 	s.Services = services.New(c.Services)
 	c.Front.Access = s.Services.Access
+	if c.Services.Objects != nil {
+		c.Front.Objects = gateway.New(s.Services)
+	}
 	var err error
 	if s.Front, err = server.New(c.Front, s.DB, s.Services.Registry, c.Callers); err != nil {
 		return nil, err

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 )
 
@@ -48,4 +50,33 @@ func (c *Cluster) post(ctx context.Context, address, path string, question, answ
 		return fmt.Errorf("%s: %s: %s", address, resp.Status, strings.TrimSpace(string(text)))
 	}
 	return json.NewDecoder(resp.Body).Decode(answer)
+}
+
+// Transports returns a transport to each server: the leader first, then the others by their IDs. This server's entry is
+// nil. A transport sets the scheme and host of its requests.
+func (c *Cluster) Transports() (all []http.RoundTripper) {
+	n := c.node.Load()
+	byID, leader := map[string]http.RoundTripper{c.ID(): nil}, n.LeaderServer().ID
+	for id, address := range c.others(n) {
+		byID[id] = serverTransport{c.client.Transport, address}
+	}
+	for _, id := range slices.Sorted(maps.Keys(byID)) {
+		if id == leader {
+			all = slices.Insert(all, 0, byID[id])
+		} else {
+			all = append(all, byID[id])
+		}
+	}
+	return all
+}
+
+type serverTransport struct {
+	http.RoundTripper
+	address string
+}
+
+func (t serverTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.URL.Scheme, r.URL.Host = "https", t.address
+	return t.RoundTripper.RoundTrip(r)
 }

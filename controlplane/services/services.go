@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
+	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
 	"github.com/micacloud/mica/controlplane/services/ssm"
@@ -37,6 +38,7 @@ type Config struct {
 
 // New installs all services.
 func New(c Config) *kit.Env {
+	regions := kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name })
 	return kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
@@ -52,7 +54,8 @@ func New(c Config) *kit.Env {
 		kms.New,
 		logs.With(c.Logs),
 		rbin.New,
-		route53.With(c.Route53, kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name }), c.EC2.Quotas),
+		route53.With(c.Route53, regions, c.EC2.Quotas),
+		s3.With(regions, c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
 		ssm.New,

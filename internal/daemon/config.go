@@ -85,6 +85,7 @@ type Config struct {
 	Audit     []string      `flag:"audit"`
 	AuditKeep time.Duration `flag:"audit-keep"`
 	Trails    string        `flag:"trails"`
+	Buckets   string        `flag:"buckets"`
 
 	EventCommand []string `flag:"event-command"`
 	EventReach   []string `flag:"event-reach"`

@@ -50,6 +50,9 @@ func (c *Config) settings(role pki.Role) (json.RawMessage, error) {
 		if c.DNSDomain != "" {
 			out["dns-domain"] = c.DNSDomain
 		}
+		if c.Buckets != "" {
+			out["buckets"] = c.Buckets
+		}
 		if c.Trails != "" {
 			out["trails"] = c.Trails
 		}

@@ -47,7 +47,7 @@ func (s *serverProcess) closeListeners() {
 // serve answers on the admin socket, and on the API's listeners when the state is as new as the
 // cluster's: before that, known keys would look unknown.
 func (s *serverProcess) serve(ctx context.Context) error {
-	cert, err := s.ca.Server(s.certNames()...)
+	cert, err := s.ca.Server(append(s.certNames(), s.bucketCertNames()...)...)
 	if err != nil {
 		return err
 	}

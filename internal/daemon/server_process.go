@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
@@ -66,6 +67,7 @@ type serverProcess struct {
 	sealer    *cluster.Sealer
 	images    *imagestore.Store
 	uploads   *upload.Spool
+	objects   *objects.Router
 	journal   *trail.Journal
 	bus       *eventbus.DB // the node, with the events of its updates
 	copying   *group       // and deletes images; nil for a server without any
@@ -136,6 +138,9 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := s.openObjects(); err != nil {
+		return err
+	}
 	s.dispatch = s.newDispatch()
 	s.journal = s.newJournal()
 	targets := s.newTargets()
@@ -153,7 +158,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 		Callers:          server.Signed(&auth.Verifier{Lookup: auth.FromStore(s.node), Sessions: auth.SessionsFrom(s.node), Skew: cfg.Skew, Now: cfg.now}),
 		Services: services.Config{
 			Env: kit.Env{
-				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil,
+				Operator: cfg.AccountID, Keys: s.keys, Metrics: stores.samples, Mail: cfg.mailer != nil, Objects: s.objects,
 				CheckTarget: targets.Check, IssuerReach: cfg.issuerReach, LookupCalls: s.lookupCalls, Command: s.dispatch.Command,
 			},
 			EC2: ec2.Deps{
@@ -252,6 +257,7 @@ func (s *serverProcess) frontConfig() server.Config {
 		cfg.Cluster = s.cluster
 	}
 	cfg.Regions, cfg.Operator = s.cfg.regionNames(), s.cfg.AccountID
+	cfg.BucketDomains = s.bucketDomains()
 	if s.cfg.Throttle {
 		cfg.Throttle = server.Throttle{Read: server.Limit{PerSecond: 100, Burst: 500}, Mutate: server.Limit{PerSecond: 50, Burst: 200}}
 	}
@@ -275,6 +281,7 @@ func (s *serverProcess) stop() {
 		s.network.Stop()
 	}
 	s.bg.stop()
+	s.objects.Local.Close()
 	if s.cluster != nil {
 		_ = s.cluster.Close()
 	}

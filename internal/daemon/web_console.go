@@ -38,7 +38,15 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	s.admin.HandleFunc("POST "+pathPassword, s.checkPassword)
 	s.admin.HandleFunc("POST "+console.PathSessions, pages.KeepSession)
 	s.admin.Through(pages.AuditCommands)
-	s.front.Through(func(http.Handler) http.Handler { return pages })
+	s.front.Through(func(api http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if s.front.IsS3(r) { // a key can look like one of the console's paths
+				api.ServeHTTP(w, r)
+			} else {
+				pages.ServeHTTP(w, r)
+			}
+		})
+	})
 }
 
 // pathPassword is where the leader checks passwords: it counts the wrong ones of all servers.

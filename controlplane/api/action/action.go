@@ -32,6 +32,17 @@ type Identity struct {
 	Endpoint string `json:",omitempty"`
 	// Via is the service that makes the call on the identity's behalf, such as "autoscaling.amazonaws.com".
 	Via string `json:",omitempty"`
+	// Signature is set in requests to S3, whose policies can look at it.
+	Signature Signature `json:",omitzero"`
+}
+
+// Signature says how a request was signed and sent.
+type Signature struct {
+	Algorithm string // empty if it was not signed
+	Presigned bool
+	Time      time.Time // zero if it is unknown
+	Payload   string    // the body's SHA-256, or a word such as UNSIGNED-PAYLOAD
+	TLS       string    // the version, such as 1.3
 }
 
 // Session is what temporary credentials stand for.

@@ -84,13 +84,19 @@ func escape(s, safe string) string {
 	return b.String()
 }
 
+// sentPath is the path as the client encoded it.
+func sentPath(r *http.Request) string {
+	if strings.HasPrefix(r.RequestURI, "/") {
+		sent, _, _ := strings.Cut(r.RequestURI, "?")
+		return sent
+	}
+	return r.URL.EscapedPath()
+}
+
 // canonicalPath is the path as it was sent, without dot segments and empty ones, encoded
 // once more (all services but S3).
 func canonicalPath(r *http.Request) string {
-	sent := r.URL.EscapedPath()
-	if strings.HasPrefix(r.RequestURI, "/") {
-		sent, _, _ = strings.Cut(r.RequestURI, "?")
-	}
+	sent := sentPath(r)
 	if sent == "" {
 		return "/"
 	}
@@ -129,9 +135,9 @@ func headerValue(r *http.Request, name string) (string, bool) {
 
 // canonicalRequest returns the canonical request, or the name of a signed header that the
 // request lacks.
-func canonicalRequest(r *http.Request, params []param, signed []string, bodyHash string) (canonical, missing string) {
+func canonicalRequest(r *http.Request, path string, params []param, signed []string, bodyHash string) (canonical, missing string) {
 	var b strings.Builder
-	b.WriteString(r.Method + "\n" + canonicalPath(r) + "\n" + canonicalQuery(params) + "\n")
+	b.WriteString(r.Method + "\n" + path + "\n" + canonicalQuery(params) + "\n")
 	for _, name := range signed {
 		v, ok := headerValue(r, name)
 		if !ok {

@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"net/http"
@@ -25,6 +26,9 @@ func (s Signer) Sign(r *http.Request, body []byte, at time.Time) error {
 	date := at.UTC().Format(timeFormat)
 	r.Header.Del("Authorization")
 	r.Header.Set("X-Amz-Date", date)
+	if s.Service == s3Service && r.Header.Get("X-Amz-Content-Sha256") == "" {
+		r.Header.Set("X-Amz-Content-Sha256", hash(body))
+	}
 	signed := []string{"host"}
 	for name := range r.Header {
 		if name == "Host" {
@@ -80,7 +84,11 @@ func (s Signer) signature(r *http.Request, query string, signed []string, body [
 	if r.Header.Get("X-Amz-Content-Sha256") == unsignedPayload {
 		sum = unsignedPayload
 	}
-	canonical, _ := canonicalRequest(r, params, signed, sum)
+	path := canonicalPath(r)
+	if s.Service == s3Service {
+		path, sum = s3Path(r), cmp.Or(r.Header.Get("X-Amz-Content-Sha256"), unsignedPayload)
+	}
+	canonical, _ := canonicalRequest(r, path, params, signed, sum)
 	sc := s.scope(date)
 	return hex.EncodeToString(sc.sign(sc.key(s.Secret), date, canonical)), nil
 }

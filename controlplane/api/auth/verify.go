@@ -132,7 +132,7 @@ func (v *Verifier) Verify(r *http.Request, body []byte) (*Identity, error) {
 	} else if ok && said != bodyHash {
 		return nil, c.refuse("The provided 'x-amz-content-sha256' header does not match what was computed.")
 	}
-	canonical, missing := canonicalRequest(r, c.params, c.signed, bodyHash)
+	canonical, missing := canonicalRequest(r, canonicalPath(r), c.params, c.signed, bodyHash)
 	if missing != "" {
 		return nil, c.refuse("The header %q is listed in SignedHeaders but is missing from the request.", missing)
 	}
@@ -143,14 +143,24 @@ func (v *Verifier) Verify(r *http.Request, body []byte) (*Identity, error) {
 	if err != nil {
 		return nil, fmt.Errorf("look up access key: %w", err)
 	}
-	secret := unknownSecret
-	if key != nil {
-		secret = key.Secret
-	}
-	if !hmac.Equal(c.scope.sign(v.keys.get(secret, c.scope), c.at, canonical), c.signature) || key == nil {
+	if !hmac.Equal(c.scope.sign(v.keys.get(secretOf(key), c.scope), c.at, canonical), c.signature) || key == nil {
 		return nil, c.unknown()
 	}
-	return &Identity{AccessKey: c.accessKey, Account: key.Account, ARN: key.ARN, UserID: key.UserID, Region: c.scope.region, Service: c.scope.service, Session: key.Session}, nil
+	return c.identity(key), nil
+}
+
+func (c *claim) identity(key *Key) *Identity {
+	return &Identity{
+		AccessKey: c.accessKey, Account: key.Account, ARN: key.ARN, UserID: key.UserID,
+		Region: c.scope.region, Service: c.scope.service, Session: key.Session,
+	}
+}
+
+func secretOf(key *Key) string {
+	if key == nil {
+		return unknownSecret
+	}
+	return key.Secret
 }
 
 const unsignedPayload = "UNSIGNED-PAYLOAD"
@@ -173,6 +183,9 @@ func (c *claim) unknown() error { return Unknown(c.scope.service) }
 func Unknown(service string) error {
 	if service == "ec2" {
 		return apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", "AWS was not able to validate the provided access credentials")
+	}
+	if service == s3Service {
+		return apierr.WithStatus(http.StatusForbidden, "SignatureDoesNotMatch", "The signature does not match. Check your access key and its secret.")
 	}
 	return apierr.WithStatus(http.StatusForbidden, "InvalidClientTokenId", "The security token included in the request is invalid.")
 }
@@ -322,6 +335,9 @@ func (v *Verifier) checkClaim(r *http.Request, c *claim) error {
 
 // mustSign returns the headers that decide what a request means or how long it is good.
 func mustSign(r *http.Request, c *claim) []string {
+	if c.scope.service == s3Service {
+		return s3MustSign(r)
+	}
 	names := []string{"host"}
 	if !c.presigned {
 		names = append(names, "x-amz-date")

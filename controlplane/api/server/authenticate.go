@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 )
 
 // Signed is the Authenticator that checks signatures.
@@ -53,6 +54,26 @@ func (s signed) Authenticate(r *http.Request, body []byte) (action.Identity, err
 	if err != nil {
 		return action.Identity{}, err
 	}
+	return identityOf(r, id), nil
+}
+
+// AuthenticateS3 implements s3Authenticator.
+func (s signed) AuthenticateS3(r *http.Request, hostBucket string) (who action.Identity, signature *auth.S3Signature, err error) {
+	if isAnonymous(r) {
+		who, signature = identityOf(r, &auth.Identity{Service: protocol.S3}), auth.Anonymous(r)
+		who.User = action.Nobody
+	} else {
+		var id *auth.Identity
+		if id, signature, err = s.VerifyS3(r, hostBucket); err != nil {
+			return who, nil, err
+		}
+		who = identityOf(r, id)
+	}
+	who.Signature = signature.Signature
+	return who, signature, nil
+}
+
+func identityOf(r *http.Request, id *auth.Identity) action.Identity {
 	who := action.Identity{Account: id.Account, User: "root", AccessKey: id.AccessKey, Region: id.Region, Service: id.Service, Agent: r.UserAgent(), Secure: r.TLS != nil, Session: id.Session}
 	who.From, who.VPC, who.Endpoint = splitRemote(r.RemoteAddr)
 	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
@@ -61,5 +82,5 @@ func (s signed) Authenticate(r *http.Request, body []byte) (action.Identity, err
 	if id.Session != nil {
 		who.User = id.UserID // of a role's there is none
 	}
-	return who, nil
+	return who
 }

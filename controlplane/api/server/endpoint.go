@@ -33,7 +33,7 @@ func ThroughEndpoint(remote string) bool {
 // neither the web console nor the operator's paths.
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	if ThroughEndpoint(r.RemoteAddr) {
-		s.serveAPI(w, r)
+		s.serveService(w, r)
 		return
 	}
 	s.handler.ServeHTTP(w, r)

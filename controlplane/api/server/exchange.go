@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
@@ -41,6 +42,7 @@ type exchange struct {
 	slot    bool   // it has one of the slots
 	unsent  []share
 	body    *bodyOf
+	s3      *auth.S3Signature // set if the request is for S3; who is then known before the body is read
 }
 
 // enter takes a slot. It comes after the signature is checked: who cannot sign, or
@@ -149,6 +151,9 @@ func (c *exchange) try(ctx context.Context, in wire.Input) error {
 // authenticate says who sent the request. A server that has just started may not have
 // replayed its log: no key is refused as bad before all that was committed is here.
 func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identity, error) {
+	if c.s3 != nil {
+		return c.who, c.s3.CheckBody(body)
+	}
 	who, err := c.s.auth.Authenticate(c.r, body)
 	if err == nil || c.s.caughtUp.Load() {
 		return who, err
@@ -162,9 +167,12 @@ func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identi
 
 // receive checks the head, and then reads the body.
 func (c *exchange) receive() ([]byte, error) {
-	claimed, err := c.s.auth.Head(c.r)
-	if err != nil {
-		return nil, err
+	claimed := c.who.Account
+	if c.s3 == nil {
+		var err error
+		if claimed, err = c.s.auth.Head(c.r); err != nil {
+			return nil, err
+		}
 	}
 	c.body = &bodyOf{ledger: &c.s.bodies, shares: c.s.sharesOf(c.r, claimed)}
 	return c.s.readBody(c.w, c.r, c.body)
@@ -180,8 +188,8 @@ func (c *exchange) abandonBody() {
 // admit reads the request, checks who sent it, finds the service that it is for, and
 // throttles.
 func (c *exchange) admit(ctx context.Context) error {
-	// This comes before the signature is checked, because S3 has other rules for signatures.
-	if signs := c.claimedService(); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
+	// This comes before the signature is checked, because some services have other rules for signatures.
+	if signs := claimedService(c.r); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
 		c.abandonBody()
 		return protocol.ErrAbsent(signs)
 	}
@@ -286,7 +294,7 @@ func (c *exchange) lead(ctx context.Context, in wire.Input) (wire.Output, error)
 
 // mutate runs a change that was authorized by the state authorized.
 func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.Input, prepared any) (wire.Output, error) {
-	meta := store.Meta{Action: c.service.Action(c.action.Name), Actor: c.who.ARN(), RequestID: c.id}
+	meta := store.Meta{Action: c.service.Policy + ":" + c.action.Name, Actor: c.who.ARN(), RequestID: c.id}
 	token := c.token(in)
 	var out wire.Output
 	var made string
@@ -390,10 +398,10 @@ func newRequestID() string {
 var scopeForm = regexp.MustCompile(`/\d{8}(?:/[^/]+)?/([A-Za-z0-9._-]+)/aws4_request`)
 
 // claimedService returns the signing name in the request's unchecked credential scope, or "".
-func (c *exchange) claimedService() string {
-	scope := c.r.Header.Get("Authorization")
+func claimedService(r *http.Request) string {
+	scope := r.Header.Get("Authorization")
 	if scope == "" {
-		scope = c.r.URL.Query().Get("X-Amz-Credential")
+		scope = r.URL.Query().Get("X-Amz-Credential")
 	}
 	if m := scopeForm.FindStringSubmatch(scope); m != nil {
 		return m[1]
@@ -404,7 +412,10 @@ func (c *exchange) claimedService() string {
 // guess finds the service from the unchecked head of a request, so that even a refusal is in a form
 // that the client understands.
 func (c *exchange) guess() *wire.Service {
-	if signs := c.claimedService(); signs != "" {
+	if c.s3 != nil {
+		return c.service
+	}
+	if signs := claimedService(c.r); signs != "" {
 		if of := c.s.registry.Signed(signs); len(of) > 0 {
 			return of[0]
 		}

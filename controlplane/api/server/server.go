@@ -55,6 +55,10 @@ type Config struct {
 	Access Authorizer
 	// Tunnel opens connections from instance connect endpoints. Nil opens none.
 	Tunnel OpenTunnel
+	// Objects answers S3's operations on objects. Nil refuses them.
+	Objects ServeObject
+	// BucketDomains are the host names below which each bucket has its own host name, in lower case.
+	BucketDomains []string
 	// Used writes down what was used. Nil writes nothing.
 	Used func(tx *store.Tx, all []Use) error
 	// Audit writes down who called what. Nil writes nothing.
@@ -114,7 +118,7 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 
 // ServeHTTP implements http.Handler: the API on every path but the operator's own.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if slices.Contains(operatorPaths, r.URL.Path) || isPprof(r.URL.Path) {
+	if (slices.Contains(operatorPaths, r.URL.Path) || isPprof(r.URL.Path)) && !s.IsS3(r) {
 		s.ops.ServeHTTP(w, r)
 		return
 	}
@@ -122,17 +126,12 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveTunnel(w, r)
 		return
 	}
-	s.serveAPI(w, r)
+	s.serveService(w, r)
 }
 
-// serveAPI answers a request for an action.
-func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request) {
-	c := &exchange{s: s, w: w, r: r, began: time.Now(), id: newRequestID()}
-	w.Header().Set("x-amzn-RequestId", c.id)
-	s.metrics.inFlight.Inc()
-	defer s.metrics.inFlight.Dec()
-	defer c.end()
-	ctx, cancel := context.WithTimeout(r.Context(), s.cfg.Timeout)
+// serveAction answers a request for a registered action.
+func (c *exchange) serveAction() {
+	ctx, cancel := context.WithTimeout(c.r.Context(), c.s.cfg.Timeout)
 	defer cancel()
 	b := buffers.Get().(*[]byte)
 	defer func() {
@@ -148,7 +147,7 @@ func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request) {
 	}
 	*b = answer
 	c.audit(nil, answer)
-	status, body := c.service.Open(c.speaks, c.action.Name, w.Header(), answer)
+	status, body := c.service.Open(c.speaks, c.action.Name, c.w.Header(), answer)
 	c.write(status, "", body)
 }
 

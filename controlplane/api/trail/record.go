@@ -211,6 +211,7 @@ var kinds = map[string]string{
 var named = map[string]string{
 	"KeyName": "AWS::EC2::KeyPair", "UserName": "AWS::IAM::User", "RoleName": "AWS::IAM::Role", "InstanceProfileName": "AWS::IAM::InstanceProfile", "PolicyArn": "AWS::IAM::Policy",
 	"AccessKeyId": "AWS::IAM::AccessKey", "RoleArn": "AWS::IAM::Role", "DashboardName": "AWS::CloudWatch::Dashboard", "TrailName": "AWS::CloudTrail::Trail",
+	"Bucket": "AWS::S3::Bucket",
 }
 
 // resources are the things that a call is about, each once.

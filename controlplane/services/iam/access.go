@@ -38,6 +38,9 @@ const cachedPolicies = 10000
 
 // Authorize implements the server's Authorizer.
 func (a *Access) Authorize(c *action.Call, want wire.Access) error {
+	if c.Identity.IsNobody() && strings.HasPrefix(want.Action, "s3:") {
+		return authorizeAnonymous(c, want)
+	}
 	if c.Identity.IsNobody() && want.Action != "sts:AssumeRoleWithWebIdentity" {
 		return auth.Unknown(c.Identity.Service)
 	}

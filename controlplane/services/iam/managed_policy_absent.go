@@ -24,9 +24,6 @@ func lambdaPolicy(name, description string, statements ...string) kit.Policy {
 // absentServicePolicies are mainly for services that Mica lacks. They exist because common configurations attach them.
 // Their actions of EC2, CloudWatch and other services that Mica has do take effect.
 var absentServicePolicies = []kit.Policy{
-	simplePolicy("/", "AmazonS3FullAccess", "Provides full access to S3.", "s3:*"),
-	simplePolicy("/", "AmazonS3ReadOnlyAccess", "Provides read-only access to S3.", "s3:Describe*", "s3:Get*", "s3:List*"),
-
 	simplePolicy("/", "AmazonEC2ContainerRegistryPullOnly", "Allows pulling images from ECR.", pullImages...),
 	simplePolicy("/", "AmazonEC2ContainerRegistryReadOnly", "Provides read-only access to ECR.", readImages...),
 	simplePolicy("/", "AmazonEC2ContainerRegistryPowerUser", "Allows pulling images from ECR and pushing images to it.",

@@ -18,6 +18,9 @@ type Access interface {
 	// KeyAllows reports whether the policy of a KMS key gives a permission to a service, such as
 	// logs.us-east-1.amazonaws.com.
 	KeyAllows(r store.Reader, service string, permission wire.Resource) bool
+	// UsesKey reports whether a policy that applies to a permission looks at a condition key with the given prefix, in
+	// lower case. A service can leave out keys that are slow to find if no policy uses them.
+	UsesKey(c *action.Call, permission wire.Resource, prefix string) bool
 }
 
 // Require returns an error unless the caller may do each resource's Action to it. The front checks the resources that

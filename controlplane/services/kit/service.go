@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -99,6 +100,8 @@ type Env struct {
 	LookupCalls func(ctx context.Context, q trail.Query) (trail.Found, error)
 	// Command sends a command to a host and waits for the reply.
 	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+	// Objects reaches the stores of S3 objects.
+	Objects objects.Stores
 
 	// The remaining fields connect services to each other. Install and the services' constructors set them.
 
@@ -106,6 +109,9 @@ type Env struct {
 	Access Access
 	// Parameter returns the value of an SSM parameter that the caller may read. The service ssm sets it.
 	Parameter func(c *action.Call, name string) (string, error)
+	// Bucket returns a client for any account's bucket, or nil. The client checks the owner's quota, but no permissions.
+	// The service s3 sets it.
+	Bucket func(r store.Reader, name string) *objects.Bucket
 	// Types answers questions about instance types. The service ec2 sets it.
 	Types InstanceTypes
 	// Alarms are the actions that alarms can take. Each service adds its own.

@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -257,4 +258,25 @@ func likeARN(pattern, arn string) bool {
 		pattern, arn = rest, left
 	}
 	return like(pattern, arn)
+}
+
+// UsesKey reports whether a condition or a variable of the policy has a key with a prefix, which is in lower case.
+func (p *Policy) UsesKey(prefix string) bool {
+	inPattern := func(t pattern) bool {
+		return slices.ContainsFunc(t.variables, func(v variable) bool { return strings.HasPrefix(v.key, prefix) })
+	}
+	inCondition := func(c condition) bool {
+		return strings.HasPrefix(c.key, prefix) || slices.ContainsFunc(c.values, func(v value) bool { return inPattern(v.text) })
+	}
+	return slices.ContainsFunc(p.Statements, func(s *Statement) bool {
+		return slices.ContainsFunc(s.resources, inPattern) || slices.ContainsFunc(s.conditions, inCondition)
+	})
+}
+
+// OnlyWithin reports whether the statement has resources, and each can match an ARN or a path below it.
+func (s *Statement) OnlyWithin(arn string) bool {
+	return len(s.resources) > 0 && !slices.ContainsFunc(s.resources, func(r pattern) bool {
+		top, _, _ := strings.Cut(r.parts[0], "/")
+		return len(r.variables) == 0 && !like(top, arn)
+	})
 }

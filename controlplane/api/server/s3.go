@@ -1,0 +1,186 @@
+package server
+
+import (
+	"context"
+	"crypto/tls"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// ObjectCall is an authenticated request for one of protocol.S3Streamed. Its body has not been read.
+type ObjectCall struct {
+	*action.Call
+	Operation string
+	// Request has the bucket in its path, also if the client put it into the host name.
+	Request   *http.Request
+	Signature *auth.S3Signature
+}
+
+// ServeObject authorizes and answers a call. It returns either the status that it wrote, or an error to write.
+type ServeObject func(http.ResponseWriter, *ObjectCall) (status int, err error)
+
+// s3Authenticator is an Authenticator that knows S3's signatures, which are checked before the body is read.
+type s3Authenticator interface {
+	AuthenticateS3(r *http.Request, hostBucket string) (action.Identity, *auth.S3Signature, error)
+}
+
+// objectRequests is how many requests for objects an account can have in progress on one server. They take none of the
+// slots of the other actions. All anonymous clients count as one account.
+const objectRequests = 256
+
+// hostBucket returns the bucket in a host name of the form BUCKET.DOMAIN or BUCKET.s3.DOMAIN, or "".
+func (s *Server) hostBucket(host string) (bucket string) {
+	if name, _, err := net.SplitHostPort(host); err == nil {
+		host = name
+	}
+	host = strings.ToLower(host)
+	for _, domain := range s.cfg.BucketDomains {
+		if host == domain || host == "s3."+domain {
+			return ""
+		}
+		if name, ok := strings.CutSuffix(host, "."+domain); ok && (bucket == "" || len(name) < len(bucket)) {
+			bucket = strings.TrimSuffix(name, ".s3")
+		}
+	}
+	return bucket
+}
+
+// IsS3 reports whether a request is signed for S3, or has a bucket's host name. Its path may then be any key.
+func (s *Server) IsS3(r *http.Request) bool {
+	if s.registry.Service(protocol.S3) == nil {
+		return false
+	}
+	if signs := claimedService(r); signs != "" {
+		return signs == protocol.S3
+	}
+	return auth.IsPresignedV2(r.URL.Query()) || strings.HasPrefix(r.Header.Get("Authorization"), "AWS ") || s.hasBucket(s.hostBucket(r.Host))
+}
+
+func (s *Server) hasBucket(name string) bool {
+	return name != "" && store.Buckets.Get(s.db.Stale(), name) != nil
+}
+
+func isAnonymous(r *http.Request) bool {
+	q := r.URL.Query()
+	return r.Header.Get("Authorization") == "" && !q.Has("X-Amz-Credential") && !q.Has("X-Amz-Signature") && !q.Has("AWSAccessKeyId")
+}
+
+// serveService answers a request for any AWS service.
+func (s *Server) serveService(w http.ResponseWriter, r *http.Request) {
+	c := &exchange{s: s, w: w, r: r, began: time.Now(), id: newRequestID()}
+	w.Header().Set("x-amzn-RequestId", c.id)
+	s.metrics.inFlight.Inc()
+	defer s.metrics.inFlight.Dec()
+	defer c.end()
+	if bucket, _ := protocol.SplitS3Path(r.URL.Path); s.IsS3(r) || s.hasBucket(bucket) && isAnonymous(r) {
+		c.serveS3()
+	} else {
+		c.serveAction()
+	}
+}
+
+func (c *exchange) serveS3() {
+	c.service, c.speaks = c.s.registry.Service(protocol.S3), protocol.RESTXML
+	c.w.Header().Set("x-amz-request-id", c.id)
+	route, err := c.admitS3()
+	if err == nil && !c.service.Streams(route.Action) {
+		c.serveAction()
+		return
+	}
+	if err == nil {
+		c.name = route.Action
+		err = c.serveObject()
+	}
+	if err != nil {
+		c.abandonBody()
+		c.fail(err)
+	}
+}
+
+// admitS3 checks the signature, moves a bucket from the host name into the path, and finds the operation.
+func (c *exchange) admitS3() (*protocol.Route, error) {
+	sent, inHost := c.r, c.s.hostBucket(c.r.Host)
+	c.r = sent.Clone(sent.Context())
+	if inHost != "" {
+		c.r.URL.Path, c.r.URL.RawPath = "/"+inHost+sent.URL.Path, ""
+	}
+	name, key := protocol.SplitS3Path(c.r.URL.Path)
+	if b := store.Buckets.Get(c.s.db.Stale(), name); b != nil {
+		c.w.Header().Set("x-amz-bucket-region", b.Region)
+	}
+	verifier, ok := c.s.auth.(s3Authenticator)
+	if !ok || sent.Header.Get("X-Amz-Account-Id") != "" { // S3 Control signs like S3
+		return nil, protocol.ErrAbsent("s3control")
+	}
+	var err error
+	if c.who, c.s3, err = verifier.AuthenticateS3(sent, inHost); err != nil {
+		return nil, err
+	}
+	if sent.TLS != nil && sent.TLS.Version != 0 {
+		c.who.Signature.TLS = strings.TrimPrefix(tls.VersionName(sent.TLS.Version), "TLS ")
+	}
+	if c.who.IsNobody() || !slices.Contains(c.s.cfg.Regions, c.who.Region) { // many S3 tools have no setting for the region
+		c.who.Region = c.s.cfg.Regions[0]
+	}
+	switch route := c.service.S3Route(c.r); {
+	case route != nil:
+		return route, nil
+	case c.r.Method == http.MethodPost && name != "" && key == "":
+		return nil, apierr.New("UnsupportedOperation", "Uploads from HTML forms are not supported. Use a presigned PUT request.")
+	}
+	return nil, apierr.WithStatus(http.StatusMethodNotAllowed, "MethodNotAllowed", "The specified method is not allowed against this resource.")
+}
+
+func (c *exchange) serveObject() error {
+	if c.s.cfg.Objects == nil {
+		return apierr.New("UnsupportedOperation", "This server does not store objects.")
+	}
+	own := []share{{"objects of " + c.who.Account, objectRequests}}
+	if !c.s.unsent.take(1, own...) {
+		return errThrottled
+	}
+	c.unsent = own
+	ctx, cancel := context.WithTimeout(c.r.Context(), c.s.cfg.Timeout)
+	defer cancel()
+	view, err := c.s.view(ctx)
+	if err != nil {
+		return err
+	}
+	if err := resolveEndpoint(view, &c.who); err != nil {
+		return err
+	}
+	c.s.used(c.who, c.began)
+	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s3})
+	if err != nil {
+		c.auditDenial(err)
+		return err
+	}
+	code := ""
+	if status >= http.StatusBadRequest {
+		code = strings.ReplaceAll(http.StatusText(status), " ", "")
+	}
+	c.s.metrics.observe(c.service.Name, c.name, code, time.Since(c.began))
+	return nil
+}
+
+// auditDenial records a denied request for an object. Other requests for objects are too many for the audit trail.
+func (c *exchange) auditDenial(err error) {
+	e, reads := c.service.Refusal(apierr.From(err)), c.r.Method == http.MethodGet || c.r.Method == http.MethodHead
+	to := c.s.cfg.Audit
+	if to == nil || e.Code != "AccessDenied" || c.who.IsNobody() || !to.Wants(reads, true) || !c.s.throttle.allow(c.who.Account, false, c.began) {
+		return
+	}
+	bucket, key := protocol.SplitS3Path(c.r.URL.Path)
+	request := &protocol.Request{Protocol: protocol.RESTXML, Form: map[string][]string{"Bucket": {bucket}, "Key": {key}}}
+	to.Add(trail.Call{Who: c.who, Signs: protocol.S3, Action: c.name, Reads: reads, Request: request, ID: c.id, Code: e.Code, Message: e.Message})
+}

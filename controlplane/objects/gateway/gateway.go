@@ -1,0 +1,99 @@
+// Package gateway answers S3's operations on objects. It checks a request, authorizes it with Mica's policies, and streams
+// it to the engine. The engine receives only the parameters and headers that this package knows.
+package gateway
+
+import (
+	"net/http"
+	"net/url"
+
+	"golang.org/x/sync/semaphore"
+
+	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/s3"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// documentMemory bounds the XML bodies that all requests hold in memory.
+const documentMemory = 128 << 20
+
+// New returns the handler for server.Config.Objects.
+func New(env *kit.Env) server.ServeObject {
+	documents := semaphore.NewWeighted(documentMemory)
+	return func(w http.ResponseWriter, c *server.ObjectCall) (int, error) {
+		x := &exchange{ObjectCall: c, env: env, w: w, op: operations[c.Operation], query: c.Request.URL.Query(), documents: documents}
+		defer func() { documents.Release(x.held) }()
+		err := x.serve()
+		x.extendWrite() // for an error that comes late
+		return x.status, err
+	}
+}
+
+// exchange is one request and its response.
+type exchange struct {
+	*server.ObjectCall
+	env    *kit.Env
+	w      http.ResponseWriter
+	op     operation
+	query  url.Values
+	bucket *objects.Bucket
+	source *objects.Bucket // of a copy
+
+	out      objects.Request // to the engine
+	document []byte          // the body, if it is XML
+	tags     model.Tags      // that the request sets
+	status   int             // once it is written
+
+	documents *semaphore.Weighted
+	held      int64
+}
+
+func (x *exchange) serve() (err error) {
+	name, key := protocol.SplitS3Path(x.Request.URL.Path)
+	x.out = objects.Request{Ticket: objects.Ticket{Operation: x.Operation}, Method: x.Request.Method, Key: key}
+	if err := x.takeQuery(); err != nil {
+		return err
+	}
+	if x.bucket, err = x.findBucket(name, "X-Amz-Expected-Bucket-Owner"); err != nil {
+		return err
+	}
+	for _, step := range []func() error{x.checkKey, x.takeHeaders, x.takeSource, x.takeBody, x.takeTags} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	if x.Operation == "DeleteObjects" {
+		return x.deleteObjects()
+	}
+	if err := x.authorize(); err != nil {
+		return err
+	}
+	if x.Operation == "GetObjectAcl" || x.Operation == "PutObjectAcl" {
+		return x.answerACL()
+	}
+	return x.relay()
+}
+
+func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error) {
+	_, err := s3.Find(x.Call, &name, ptr.NonZero(x.Request.Header.Get(ownerHeader)))
+	return x.env.Bucket(x.Call, name), err
+}
+
+// answerACL treats each object as private. takeHeaders has refused every other ACL.
+func (x *exchange) answerACL() error {
+	if len(x.document) > 0 {
+		return s3.ErrACL
+	}
+	if _, err := x.bucket.ObjectTags(x.Call, x.out.Key, x.query.Get("versionId")); err != nil { // it fails if the object does not exist
+		return err
+	}
+	var body []byte
+	if x.Operation == "GetObjectAcl" {
+		body = []byte(`<AccessControlPolicy xmlns="` + namespace + `">` + string(s3.OwnerACL(x.bucket.Bucket).AppendXML(nil)) + "</AccessControlPolicy>")
+	}
+	x.writeXML(http.StatusOK, body)
+	return nil
+}

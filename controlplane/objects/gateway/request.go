@@ -1,0 +1,155 @@
+package gateway
+
+import (
+	"encoding/xml"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"golang.org/x/net/http/httpguts"
+
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/services/s3"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+var (
+	// signatureParameters are in lower case.
+	signatureParameters = []string{
+		"x-amz-algorithm", "x-amz-credential", "x-amz-date", "x-amz-expires", "x-amz-signedheaders", "x-amz-signature", "x-amz-security-token",
+		"x-amz-content-sha256", "awsaccesskeyid", "expires", "signature", "content-type", "content-md5", "x-id",
+	}
+	// passedHeaders are the beginnings of the names of the headers that the engine receives.
+	passedHeaders = []string{
+		"Cache-Control", "Content-Disposition", "Content-Language", "Content-Md5", "Content-Type", "Expires", "If-", "Range",
+		"X-Amz-Checksum-", "X-Amz-Copy-Source-If-", "X-Amz-Copy-Source-Range", "X-Amz-If-Match-", "X-Amz-Max-Parts", "X-Amz-Meta-",
+		"X-Amz-Metadata-Directive", "X-Amz-Mp-Object-Size", "X-Amz-Object-Attributes", "X-Amz-Part-Number-Marker",
+		"X-Amz-Sdk-Checksum-Algorithm", "X-Amz-Tagging-Directive", "X-Amz-Trailer", "X-Amz-Website-Redirect-Location",
+	}
+	privateACLs = []string{"private", "bucket-owner-full-control", "bucket-owner-read"}
+
+	errMalformedXML = apierr.New("MalformedXML", "The XML you provided was not well-formed or did not validate against our published schema")
+)
+
+func invalid(format string, args ...any) error { return apierr.New("InvalidArgument", format, args...) }
+
+func (x *exchange) reads() bool {
+	return x.Request.Method == http.MethodGet || x.Request.Method == http.MethodHead
+}
+
+// takeQuery selects the operation's parameters. A presigned URL can also have headers in its query string.
+func (x *exchange) takeQuery() error {
+	x.out.Query = url.Values{}
+	for name, values := range x.query {
+		lower := strings.ToLower(name)
+		switch {
+		case strings.HasPrefix(name, "response-") && x.Identity.IsNobody():
+			return apierr.New("InvalidRequest", "Request specific response headers cannot be used for anonymous GET requests.")
+		case len(values) > 1: // a signature does not cover their order
+			return invalid("The parameter %q is specified more than once.", apierr.Clip(name))
+		case slices.Contains(strings.Fields(x.op.parameters), name):
+			x.out.Query[name] = values
+		case slices.Contains(signatureParameters, lower):
+		case strings.Contains(lower, "checksum"): // SDKs presign the checksum of an empty body
+		case strings.HasPrefix(lower, "x-amz-") && httpguts.ValidHeaderFieldName(name) && httpguts.ValidHeaderFieldValue(values[0]):
+			if x.Request.Header.Values(name) == nil {
+				x.Request.Header.Set(name, values[0])
+			}
+		case !x.reads(): // it may select an operation that Mica does not know, so the request must not run as another one
+			return invalid("The parameter %q is not valid for %s.", apierr.Clip(name), x.Operation)
+		}
+	}
+	return nil
+}
+
+func (x *exchange) checkKey() error {
+	if x.out.Key == "" {
+		return nil
+	}
+	err := objects.CheckKey(x.out.Key)
+	if err != nil && x.reads() {
+		return apierr.WithStatus(http.StatusNotFound, "NoSuchKey", "%s", apierr.From(err).Message)
+	}
+	return err
+}
+
+// takeHeaders selects the headers for the engine, and refuses those that ask for a feature which Mica lacks.
+func (x *exchange) takeHeaders() error {
+	x.out.Header = http.Header{}
+	for name, values := range x.Request.Header {
+		value := strings.Join(values, ",")
+		switch {
+		case slices.ContainsFunc(passedHeaders, func(prefix string) bool { return strings.HasPrefix(name, prefix) }):
+			x.out.Header.Set(name, value)
+		case value == "":
+		case strings.Contains(name, "-Server-Side-Encryption"):
+			return s3.ErrEncryption
+		case strings.HasPrefix(name, "X-Amz-Grant-"), name == "X-Amz-Acl" && !slices.Contains(privateACLs, value):
+			return s3.ErrACL
+		case strings.HasPrefix(name, "X-Amz-Object-Lock-"), name == "X-Amz-Write-Offset-Bytes":
+			return apierr.New("NotImplemented", "The header %s is not supported.", strings.ToLower(name))
+		case name == "X-Amz-Storage-Class" && value != "STANDARD":
+			return apierr.New("InvalidStorageClass", "The only storage class is STANDARD.")
+		case name == "X-Amz-Copy-Source" && !x.op.copies:
+			return invalid("%s cannot have a copy source.", x.Operation)
+		case name == "Content-Encoding": // aws-chunked describes the request, not the object
+			kept := slices.DeleteFunc(strings.Split(value, ","), func(e string) bool { return strings.TrimSpace(e) == "aws-chunked" })
+			x.out.Header.Set(name, strings.TrimSpace(strings.Join(kept, ",")))
+		}
+	}
+	return nil
+}
+
+// takeSource reads x-amz-copy-source.
+func (x *exchange) takeSource() error {
+	if !x.op.copies {
+		return nil
+	}
+	path, version, _ := strings.Cut(x.Request.Header.Get("X-Amz-Copy-Source"), "?versionId=")
+	path, err := url.QueryUnescape(path)
+	name, key, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
+	if err != nil || key == "" {
+		return invalid("The copy source must be BUCKET/KEY, URL-encoded.")
+	}
+	if err := objects.CheckKey(key); err != nil {
+		return err
+	}
+	if x.source, err = x.findBucket(name, "X-Amz-Source-Expected-Bucket-Owner"); err != nil {
+		return err
+	}
+	x.out.Source = &objects.Source{BucketID: x.source.ID, Key: key, Version: version}
+	return nil
+}
+
+// takeTags reads the tags that the request sets. The engine gets them encoded again, so that it stores what policies saw.
+func (x *exchange) takeTags() error {
+	x.tags = model.Tags{}
+	if x.Operation == "PutObjectTagging" {
+		var doc objects.Tagging
+		if xml.Unmarshal(x.document, &doc) != nil {
+			return errMalformedXML
+		}
+		for _, t := range doc.Tags {
+			x.tags[t.Key] = t.Value
+		}
+		return nil
+	}
+	text := x.Request.Header.Get("X-Amz-Tagging")
+	if !x.op.creates || text == "" {
+		return nil
+	}
+	tags, err := url.ParseQuery(text)
+	if err != nil {
+		return invalid("The header x-amz-tagging must be URL-encoded, as in team=web&stage=test.")
+	}
+	if x.op.copies && x.out.Header.Get("X-Amz-Tagging-Directive") != "REPLACE" {
+		return nil
+	}
+	for key := range tags {
+		x.tags[key] = tags.Get(key)
+	}
+	x.out.Header.Set("X-Amz-Tagging", tags.Encode())
+	return nil
+}

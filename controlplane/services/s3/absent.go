@@ -1,0 +1,77 @@
+package s3
+
+import (
+	"cmp"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// ErrEncryption refuses every form of server-side encryption.
+var ErrEncryption error = apierr.New("NotImplemented",
+	"Server-side encryption is not supported, because objects are stored as plain files. Remove the setting, and encrypt the data in the client.")
+
+// registerAbsentSettings adds the actions that read settings which no bucket can have. Terraform calls them for every bucket.
+func registerAbsentSettings(r *kit.Registry) {
+	wire.Handle(r, unset(reads("GetBucketCors")),
+		func(c *action.Call, in *s3.GetBucketCorsRequest) (*s3.GetBucketCorsOutput, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("NoSuchCORSConfiguration", "CORS"))
+		})
+	wire.Handle(r, unset(reads("GetBucketWebsite")),
+		func(c *action.Call, in *s3.GetBucketWebsiteRequest) (*s3.GetBucketWebsiteOutput, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("NoSuchWebsiteConfiguration", "website"))
+		})
+	wire.Handle(r, unset(reads("GetBucketReplication")),
+		func(c *action.Call, in *s3.GetBucketReplicationRequest) (*s3.GetBucketReplicationOutput, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ReplicationConfigurationNotFoundError", "replication"))
+		})
+	wire.Handle(r, unset(reads("GetObjectLockConfiguration")),
+		func(c *action.Call, in *s3.GetObjectLockConfigurationRequest) (*s3.GetObjectLockConfigurationOutput, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ObjectLockConfigurationNotFoundError", "Object Lock"))
+		})
+	wire.Handle(r, unset(reads("GetBucketEncryption")),
+		func(c *action.Call, in *s3.GetBucketEncryptionRequest) (*s3.GetBucketEncryptionOutput, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), lacks("ServerSideEncryptionConfigurationNotFoundError", "encryption"))
+		})
+	wire.Handle(r, unset(reads("GetBucketLogging")),
+		func(c *action.Call, in *s3.GetBucketLoggingRequest) (*s3.GetBucketLoggingOutput, error) {
+			return &s3.GetBucketLoggingOutput{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
+		})
+	wire.Handle(r, unset(reads("GetBucketAccelerateConfiguration")),
+		func(c *action.Call, in *s3.GetBucketAccelerateConfigurationRequest) (*s3.GetBucketAccelerateConfigurationOutput, error) {
+			return &s3.GetBucketAccelerateConfigurationOutput{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
+		})
+	wire.Handle(r, unset(reads("GetBucketNotificationConfiguration")),
+		func(c *action.Call, in *s3.GetBucketNotificationConfigurationRequest) (*s3.NotificationConfiguration, error) {
+			return &s3.NotificationConfiguration{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
+		})
+	wire.Handle(r, unset(reads("GetBucketRequestPayment")),
+		func(c *action.Call, in *s3.GetBucketRequestPaymentRequest) (*s3.GetBucketRequestPaymentOutput, error) {
+			return &s3.GetBucketRequestPaymentOutput{Payer: new("BucketOwner")}, exists(c, in.Bucket, in.ExpectedBucketOwner)
+		})
+	wire.Handle(r, unset(writes("DeleteBucketEncryption")),
+		func(c *action.Call, in *s3.DeleteBucketEncryptionRequest) (*s3.DeleteBucketEncryptionResult, error) {
+			return &s3.DeleteBucketEncryptionResult{}, exists(c, in.Bucket, in.ExpectedBucketOwner)
+		})
+	wire.Handle(r, unset(writes("PutBucketEncryption")),
+		func(c *action.Call, in *s3.PutBucketEncryptionRequest) (*s3.PutBucketEncryptionResult, error) {
+			return nil, cmp.Or(exists(c, in.Bucket, in.ExpectedBucketOwner), ErrEncryption)
+		})
+}
+
+func unset(s wire.Spec) wire.Spec {
+	s.Partial = "the setting cannot be turned on"
+	return s
+}
+
+func exists(c *action.Call, name, expectedOwner *string) error {
+	_, err := Find(c, name, expectedOwner)
+	return err
+}
+
+func lacks(code, kind string) error {
+	return notFound(code, "The bucket has no %s configuration.", kind)
+}
