@@ -30,7 +30,7 @@ func (c *exchange) authorize(ctx context.Context, view store.View, in wire.Input
 	err := c.s.cfg.Access.Authorize(call, wire.Access{Action: c.service.Action(c.action.Name), Resources: func() []wire.Resource {
 		resources = c.s.registry.Resources(c.action, call, in)
 		return resources
-	}})
+	}, ResourcePolicies: c.s.registry.HasPolicies(c.service)})
 	if err != nil && len(resources) > 0 && resources[0].Missing != nil {
 		return resources[0].Missing
 	}

@@ -3,6 +3,8 @@ package wire
 import (
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Access is what a call is about to do, as policies speak of it.
@@ -11,6 +13,8 @@ type Access struct {
 	// Resources says what the call is about. It is called only for those whose policies have to
 	// be evaluated. None: the action is about no resource, and policies have "*".
 	Resources func() []Resource
+	// ResourcePolicies says that a resource may have an Owner. The call is then evaluated for an account's root too.
+	ResourcePolicies bool
 }
 
 // Resource is something that a call names or makes.
@@ -21,6 +25,9 @@ type Resource struct {
 	// Keys are the condition keys that policies can look at with this resource, such as
 	// aws:ResourceTag/team or ec2:InstanceType.
 	Keys map[string][]string
+	// Owner is the account of a resource that can have a resource policy, and Policy is that policy in its stored form,
+	// or empty. A caller from another account is denied unless Policy allows the request.
+	Owner, Policy string
 	// Missing replaces the error of a denied request. It is set only if the request names a resource that does not
 	// exist, and the caller has the permission to find that out. It never allows a request.
 	Missing error
@@ -79,3 +86,11 @@ func (a *Action[C]) NewInput() Input { return a.newInput() }
 
 // SaysResources reports whether a service has said what its requests are about.
 func (r *Registry[C]) SaysResources(s *Service) bool { return r.about[s.Name] != nil }
+
+// PoliciesOf says how to find the owner and the resource policy of a service's resources.
+func (r *Registry[C]) PoliciesOf(s *Service, find func(C, arn.ARN) (owner, policy string)) {
+	r.policies[s.Policy] = find
+}
+
+// HasPolicies reports whether a service's resources can have resource policies.
+func (r *Registry[C]) HasPolicies(s *Service) bool { return r.policies[s.Policy] != nil }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // Spec describes an action.
@@ -70,7 +71,8 @@ type Registry[C any] struct {
 	signs    map[string][]*Service // by the name in a signature
 	actions  map[string]*Action[C] // by service and name
 	about    map[string]func(C, string, Input) []Resource
-	tags     map[string]tagSource[C] // by the service's name in ARNs
+	tags     map[string]tagSource[C]                            // by the service's name in ARNs
+	policies map[string]func(C, arn.ARN) (owner, policy string) // likewise
 }
 
 // NewRegistry returns a registry without actions.
@@ -78,6 +80,7 @@ func NewRegistry[C any](services ...*Service) *Registry[C] {
 	r := &Registry[C]{
 		services: map[string]*Service{}, signs: map[string][]*Service{}, actions: map[string]*Action[C]{},
 		about: map[string]func(C, string, Input) []Resource{}, tags: map[string]tagSource[C]{},
+		policies: map[string]func(C, arn.ARN) (string, string){},
 	}
 	for _, s := range services {
 		r.Add(s)

@@ -29,7 +29,7 @@ func (r *Registry[C]) TagsOf(s *Service, ownKey string, tags func(C, arn.ARN) ma
 	r.tags[s.Policy] = tagSource[C]{ownKey, tags}
 }
 
-// WithResourceTags returns resources with the condition keys of the tags that they have.
+// WithResourceTags returns resources with the condition keys of the tags that they have, and with their resource policies.
 func (r *Registry[C]) WithResourceTags(c C, resources []Resource) []Resource {
 	out := make([]Resource, len(resources))
 	for i, res := range resources {
@@ -42,6 +42,9 @@ func (r *Registry[C]) WithResourceTags(c C, resources []Resource) []Resource {
 					res.Keys[source.ownKey+"/"+key] = []string{value}
 				}
 			}
+		}
+		if find := r.policies[a.Service]; find != nil {
+			res.Owner, res.Policy = find(c, a)
 		}
 		out[i] = res
 	}

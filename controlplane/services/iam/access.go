@@ -20,7 +20,7 @@ import (
 )
 
 // Access decides what callers may do, by the policies of their account. An account's root may do
-// everything, and costs nothing. It implements the server's Authorizer.
+// everything that no resource policy prevents. It implements the server's Authorizer.
 type Access struct {
 	mu   sync.Mutex
 	made editions
@@ -50,7 +50,7 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	if err := checkEndpointPolicy(c, want); err != nil {
 		return err
 	}
-	if c.Identity.IsRoot() || unasked[want.Action] {
+	if c.Identity.IsRoot() && !want.ResourcePolicies || unasked[want.Action] {
 		return nil
 	}
 	who, err := callerOf(c)
@@ -98,6 +98,9 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 	common := who.context(c)
 	for _, r := range about {
 		r.Action = cmp.Or(r.Action, want.Action)
+		if c.Identity.IsRoot() && !limitsRoot(c, r) {
+			continue
+		}
 		policies, err := a.policies(c, who, r.Action)
 		if err != nil {
 			return worst, err
@@ -105,6 +108,11 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 		key, owner := keyOf(c.Tx, r), c.Account
 		if key != nil {
 			policies, r, owner = underKey(c, policies, key), withKeyConditions(c, r, key), key.Account
+		} else if r.Owner != "" {
+			r, owner = r.With("aws:ResourceAccount", r.Owner), r.Owner
+			if policies, err = withResourcePolicy(c, policies, r); err != nil {
+				return worst, err
+			}
 		}
 		cases, ok := casesOf(r.Keys)
 		if !ok {

@@ -26,7 +26,7 @@ func (e *Env) Require(c *action.Call, resources ...wire.Resource) error {
 	if len(resources) == 0 {
 		return nil
 	}
-	return e.Access.Authorize(c, wire.Access{Action: resources[0].Action, Resources: func() []wire.Resource {
+	return e.Access.Authorize(c, wire.Access{Action: resources[0].Action, ResourcePolicies: true, Resources: func() []wire.Resource {
 		return e.Registry.WithResourceTags(c, resources)
 	}})
 }

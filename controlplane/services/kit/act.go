@@ -144,7 +144,10 @@ func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Actio
 	if err != nil {
 		return nil, err
 	}
-	return a, e.Access.Authorize(c, wire.Access{Action: of.Action(name), Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) }})
+	return a, e.Access.Authorize(c, wire.Access{
+		Action: of.Action(name), ResourcePolicies: e.Registry.HasPolicies(of),
+		Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) },
+	})
 }
 
 // Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. Services call each

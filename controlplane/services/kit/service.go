@@ -46,10 +46,15 @@ type Service struct {
 	Policies []Policy
 
 	// Tags returns the tags of one of the service's resources. It returns nil unless the resource exists and
-	// belongs to the call's account. The front turns the tags into aws:ResourceTag.
+	// belongs to the call's account, or to any account if the service has ResourcePolicy. The front turns the tags
+	// into aws:ResourceTag.
 	Tags func(c *action.Call, resource arn.ARN) model.Tags
 	// TagKey is the service's own name for aws:ResourceTag, such as "ec2:ResourceTag", if it has one.
 	TagKey string
+
+	// ResourcePolicy returns the account that owns a resource, and the resource's policy as iam.BindPolicy returned it.
+	// It must answer for the resources of all accounts. It is nil if the service has no resource policies.
+	ResourcePolicy func(c *action.Call, resource arn.ARN) (owner, policy string)
 
 	// UnsetKeys are the condition keys that AWS documents for the service but that cannot apply here, each with the
 	// reason. An entry is a key, or an action, a space and a key; * stands for any characters. The key "resource"
@@ -124,6 +129,9 @@ func Install(env Env, constructors ...func(*Env) Service) *Env {
 		s.Register(env.Registry)
 		if s.Tags != nil {
 			env.Registry.TagsOf(s.API, s.TagKey, func(c *action.Call, a arn.ARN) map[string]string { return s.Tags(c, a) })
+		}
+		if s.ResourcePolicy != nil {
+			env.Registry.PoliciesOf(s.API, s.ResourcePolicy)
 		}
 		for name, member := range s.Sensitive {
 			env.Registry.Sensitive(s.API, name, member)

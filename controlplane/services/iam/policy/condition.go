@@ -20,6 +20,8 @@ type condition struct {
 	any    bool   // ForAnyValue
 	exists bool   // IfExists
 	values []value
+	// narrow says that only known callers can meet the condition. See Policy.Public.
+	narrow bool
 }
 
 // operator is a way to compare. One that is negated holds if the plain one does not.
@@ -118,6 +120,7 @@ func (p *parser) condition(s *Statement, _ *node, in map[string]*node) error {
 			if err := p.values(&c, keys.items[j]); err != nil {
 				return err
 			}
+			c.narrow = c.narrows(keys.items[j])
 			s.conditions = append(s.conditions, c)
 		}
 	}

@@ -1,0 +1,52 @@
+package policy
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/internal/arn"
+)
+
+// Public reports whether a resource policy allows something to the principal "*", without a condition that limits the
+// callers to certain accounts, identities or networks. Deny statements are not considered.
+func (p *Policy) Public() bool {
+	return slices.ContainsFunc(p.Statements, func(s *Statement) bool {
+		return !s.deny && slices.Contains(s.principals, principal{}) &&
+			!slices.ContainsFunc(s.conditions, func(c condition) bool { return c.narrow })
+	})
+}
+
+// narrows reports whether a condition with these values requires a certain account, identity or network.
+func (c *condition) narrows(values *node) bool {
+	if c.negated || c.exists || c.all || c.family.match == nil { // the last is Null; all can hold without the key
+		return false
+	}
+	items := values.items
+	if values.kind != '[' {
+		items = []*node{values}
+	}
+	return !slices.ContainsFunc(items, func(n *node) bool { return !identifies(c.key, n.text) })
+}
+
+// identifies reports whether a value of a condition key stands for known callers.
+func identifies(key, value string) bool {
+	fixed := func(text string) bool { return text != "" && !strings.ContainsAny(text, "*?$") }
+	switch key {
+	case "aws:principalaccount", "aws:principalorgid", "aws:sourceaccount", "aws:sourceowner", "aws:sourcevpc", "aws:sourcevpce":
+		return fixed(value)
+	case "aws:principalarn", "aws:sourcearn":
+		a, _ := arn.Parse(value)
+		return fixed(value) || fixed(a.Account)
+	case "aws:userid":
+		id, _, _ := strings.Cut(value, ":")
+		return fixed(id)
+	case "aws:sourceip":
+		network, err := netip.ParsePrefix(value)
+		if err != nil {
+			return fixed(value)
+		}
+		return network.Bits() >= network.Addr().BitLen()/4 // AWS's bounds: /8 and /32
+	}
+	return false
+}
