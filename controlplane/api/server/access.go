@@ -38,10 +38,11 @@ func (c *exchange) authorize(ctx context.Context, view store.View, in wire.Input
 }
 
 // references returns the state of the tables through which a request can name a resource indirectly: a template's default
-// version, a parameter that holds an image, a key's alias, and a profile's role. If one of them changes between the
+// version, a parameter that holds an image, a key's alias, a profile's role, and a secret's name. If one of them changes between the
 // authorization and the transaction, the handler could use a resource that was not authorized.
-func references(r store.Reader) [4]store.Edition {
+func references(r store.Reader) [5]store.Edition {
 	return [...]store.Edition{
 		store.LaunchTemplates.Edition(r), store.Parameters.Edition(r), store.KMSAliases.Edition(r), store.InstanceProfiles.Edition(r),
+		store.Secrets.Edition(r),
 	}
 }

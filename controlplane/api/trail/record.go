@@ -155,6 +155,9 @@ const (
 // secret names parameters whose values are nobody's to read.
 var secret = regexp.MustCompile(`(?i)(userdata|password|secret|privatekey|plaintext|sessiontoken|identitytoken|samlassertion|authenticationcode|serialnumbercode|securitytoken|ciphertextblob|rawmessage|headerparameters|querystringparameters)`)
 
+// notSecret are the exceptions: an auditor must see which secret was read.
+var notSecret = map[string]bool{"SecretId": true, "SecretIdList": true}
+
 // ids are what EC2's resources are called.
 var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)
 
@@ -211,6 +214,7 @@ var kinds = map[string]string{
 var named = map[string]string{
 	"KeyName": "AWS::EC2::KeyPair", "UserName": "AWS::IAM::User", "RoleName": "AWS::IAM::Role", "InstanceProfileName": "AWS::IAM::InstanceProfile", "PolicyArn": "AWS::IAM::Policy",
 	"AccessKeyId": "AWS::IAM::AccessKey", "RoleArn": "AWS::IAM::Role", "DashboardName": "AWS::CloudWatch::Dashboard", "TrailName": "AWS::CloudTrail::Trail",
+	"SecretId": "AWS::SecretsManager::Secret",
 }
 
 // resources are the things that a call is about, each once.
@@ -247,7 +251,7 @@ func (r *resources) parameters(tree *query.Node, sensitive string) json.RawMessa
 }
 
 func (r *resources) value(n *query.Node, sensitive string) any {
-	if secret.MatchString(n.Name) || n.Name != "" && n.Name == sensitive {
+	if secret.MatchString(n.Name) && !notSecret[n.Name] || n.Name != "" && n.Name == sensitive {
 		return hidden
 	}
 	kids := n.Kids()

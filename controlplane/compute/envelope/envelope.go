@@ -26,6 +26,12 @@ import (
 // EBSAlias names the key that volumes are encrypted under unless another is asked for.
 const EBSAlias = "alias/aws/ebs"
 
+// SecretsAlias names the default key of Secrets Manager.
+const SecretsAlias = "alias/aws/secretsmanager"
+
+// protects says what each managed key is for.
+var protects = map[string]string{EBSAlias: "EBS volumes", SecretsAlias: "Secrets Manager data"}
+
 // What a key has encrypted begins with a format, the key's id and the number of its material.
 const (
 	format = 1
@@ -113,7 +119,7 @@ func Managed(tx *store.Tx, keys *seal.Keyring, owner model.Owned, alias string) 
 	}
 	k, err := NewKey(tx, keys, model.KMSKey{
 		Owned: owner, Managed: true, RotateDays: 365, Rotates: tx.Now(), Policy: DefaultPolicy(owner.Account),
-		Description: "Default key that protects my EBS volumes when no other key is defined",
+		Description: "Default key that protects my " + protects[alias] + " when no other key is defined",
 	})
 	if err != nil {
 		return nil, err

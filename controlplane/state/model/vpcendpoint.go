@@ -70,6 +70,7 @@ var EndpointServices = []EndpointService{
 	ownService("monitoring"),
 	ownService("rbin"),
 	{Name: "s3", Signs: "s3", Gateway: true},
+	{Name: "secretsmanager", Signs: "secretsmanager", Interface: true},
 	ownService("servicequotas"),
 	ownService("sns"),
 	ownService("ssm"),

@@ -202,6 +202,9 @@ func (g *generator) traits(name string) {
 		case "DryRun":
 			dryRun = "v.DryRun != nil && *v.DryRun, true"
 		}
+		if g.service.name == "secretsmanager" {
+			continue // its token is the ID of a version, and counts for one secret for as long as that version exists
+		}
 		if m.Name == "ClientToken" || m.IdempotencyToken && token == "nil, false" {
 			token = "v." + field(m.Name) + ", true"
 		}

@@ -1,0 +1,45 @@
+// Code generated from gen/models and gen/members/tagging.txt; DO NOT EDIT.
+
+package tagging
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Resource Groups Tagging API.
+var Service = &protocol.Service{
+	Name: "tagging", Signs: "tagging", Policy: "tag", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2017-01-26", Namespace: "", Target: "ResourceGroupsTaggingAPI_20170126", Global: false,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidParameterException",
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"DescribeReportCreation",
+	"GetComplianceSummary",
+	"GetResources",
+	"GetTagKeys",
+	"GetTagValues",
+	"ListRequiredTags",
+	"StartReportCreation",
+	"TagResources",
+	"UntagResources",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"GetResources",
+	"GetTagKeys",
+	"GetTagValues",
+	"TagResources",
+	"UntagResources",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"GetResources":   "{}",
+	"GetTagKeys":     "{}",
+	"GetTagValues":   "{\"Key\":\"x\"}",
+	"TagResources":   "{\"ResourceARNList\":[\"x\"],\"Tags\":{\"x\":\"x\"}}",
+	"UntagResources": "{\"ResourceARNList\":[\"x\"],\"TagKeys\":[\"x\"]}",
+}
