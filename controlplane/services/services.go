@@ -19,10 +19,12 @@ import (
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
+	"github.com/micacloud/mica/controlplane/services/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
 	"github.com/micacloud/mica/controlplane/services/ssm"
 	"github.com/micacloud/mica/controlplane/services/sts"
+	"github.com/micacloud/mica/controlplane/services/tagging"
 )
 
 // Config is the services' environment, and the parts of it whose types belong to one service.
@@ -53,9 +55,11 @@ func New(c Config) *kit.Env {
 		logs.With(c.Logs),
 		rbin.New,
 		route53.With(c.Route53, kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name }), c.EC2.Quotas),
+		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
 		ssm.New,
 		sts.New,
+		tagging.New,
 	)
 }

@@ -29,7 +29,7 @@ func New(env *kit.Env) kit.Service {
 	a, groups, forecasts := &API{env}, &Runner{env}, Forecaster{env.Metrics}
 	return kit.Service{
 		API: autoscaling.Service, Register: a.register, Gauges: Gauges, Findings: a.findings,
-		Tags: groupTags, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
+		Tags: groupTags, TagIndex: tagIndex, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
 		Loops: []reconcile.Loop{
 			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
 			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},

@@ -14,7 +14,7 @@ type API struct{ env *kit.Env }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of}
+	return kit.Service{API: cloudtrail.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex}
 }
 
 func (a *API) register(r *kit.Registry) {

@@ -16,7 +16,7 @@ func New(env *kit.Env) kit.Service {
 	a.addInstanceActions()
 	alarms := &alarm.Evaluator{Metrics: env.Metrics, Actions: env.Alarms}
 	return kit.Service{
-		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, UnsetKeys: unsetKeys, Findings: a.findings,
+		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys, Findings: a.findings,
 		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4}},
 	}
 }

@@ -145,6 +145,8 @@ func TestLaws(t *testing.T) {
 				{"PutMetricFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "metricTransformations": [{"metricName": "Errors", "metricNamespace": "App", "metricValue": "1"}]}`},
 				{"PutSubscriptionFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "destinationArn": "https://events.example/in"}`},
 			},
+			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
 			"sns": {
 				{"CreateTopic", "Name=pages&Tags.member.1.Key=team&Tags.member.1.Value=a"},
 				{"Subscribe", "TopicArn={sns.TopicArn}&Protocol=https&Endpoint=https://events.example/in"},
@@ -237,6 +239,10 @@ func plausible(v store.View) map[string]string {
 		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
 	}
 	maps.Copy(out, accessNames)
+	out["tagging.ResourceARNList"] = caretaker
+	for x := range store.Secrets.List(v) {
+		out["SecretId"], out["SecretIdList"] = x.ID, x.ID
+	}
 	for x := range store.Topics.List(v) {
 		out["sns.TopicArn"], out["sns.ResourceArn"] = x.ID, x.ID
 	}

@@ -36,6 +36,8 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
 		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
 		"servicequotas":        {"ListServices", `{"MaxResults": 101}`, "IllegalArgumentException"},
+		"secretsmanager":       {"ListSecrets", `{"MaxResults": 101}`, "InvalidParameterException"},
+		"tagging":              {"GetTagValues", `{"Key": "` + long + `"}`, "InvalidParameterException"},
 		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
 		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
 		"sts":                  {"GetSessionToken", "DurationSeconds=1", "ValidationError"},

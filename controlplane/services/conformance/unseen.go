@@ -52,7 +52,7 @@ func (s Subject) unseen(t *testing.T) {
 			full.furnish(other)
 		}
 		for a := range s.Registry.Actions() {
-			if a.Of != service || strings.HasPrefix(a.Name, "Put") || strings.HasPrefix(a.Name, "Create") || strings.HasPrefix(a.Name, "Request") || a.Name == "StartSnapshot" || a.Name == "GetSessionToken" || a.Name == "GetFederationToken" || a.Name == "GenerateRandom" {
+			if a.Of != service || strings.HasPrefix(a.Name, "Put") || strings.HasPrefix(a.Name, "Create") || strings.HasPrefix(a.Name, "Request") || a.Name == "StartSnapshot" || a.Name == "GetSessionToken" || a.Name == "GetFederationToken" || a.Name == "GenerateRandom" || a.Name == "GetRandomPassword" {
 				continue // what the stranger gets has a time or a secret of its own
 			}
 			as := &auth.Signer{AccessKey: accessKey + stranger, Secret: secret, Region: s.Region, Service: service.Signs}

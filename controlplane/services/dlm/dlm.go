@@ -26,7 +26,7 @@ import (
 func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
-		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, Findings: policies.findings,
+		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: policies.findings,
 		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute}},
 	}
 }

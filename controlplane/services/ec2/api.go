@@ -83,7 +83,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 		market := Market{a}
 		return kit.Service{
 			API: wire.EC2, Register: a.register, Quotas: Quotas(), Policies: managedPolicies,
-			Tags: resourceTags, TagKey: "ec2:ResourceTag",
+			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
 		}

@@ -30,7 +30,7 @@ func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Serv
 		nodes := Nodes{PublicPool: publicPool, Regions: regions}
 		return kit.Service{
 			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, bundles{env}) },
-			Tags: tagsOf, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
+			Tags: tagsOf, TagIndex: tagIndex, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}}},
 		}
 	}

@@ -19,7 +19,7 @@ type API struct{ env *kit.Env }
 // New returns the service.
 func New(env *kit.Env) kit.Service {
 	return kit.Service{
-		API: events.Service, Register: (&API{env}).register, Tags: taggable.Of, UnsetKeys: unsetKeys,
+		API: events.Service, Register: (&API{env}).register, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 		Sensitive: map[string]string{"PutTargets": "Arn"},
 	}
 }

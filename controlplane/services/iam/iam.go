@@ -28,7 +28,7 @@ type registry = wire.Registry[*action.Call]
 func New(env *kit.Env) kit.Service {
 	env.Access = new(Access)
 	return kit.Service{
-		API: iam.Service, Policies: managedPolicies, Tags: resourceTags, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys,
+		API: iam.Service, Policies: managedPolicies, Tags: resourceTags, TagIndex: tagIndex, TagKey: "iam:ResourceTag", UnsetKeys: unsetKeys,
 		Register: func(r *kit.Registry) {
 			for _, s := range env.Services {
 				awsPolicies.add(s.Policies)

@@ -75,7 +75,6 @@ var absentServicePolicies = []kit.Policy{
 	simplePolicy("/", "AmazonRDSReadOnlyAccess", "Provides read-only access to RDS.", "rds:Describe*", "rds:List*"),
 	simplePolicy("/", "AmazonSQSFullAccess", "Provides full access to SQS.", "sqs:*"),
 	simplePolicy("/", "AmazonSQSReadOnlyAccess", "Provides read-only access to SQS.", "sqs:Get*", "sqs:List*"),
-	simplePolicy("/", "SecretsManagerReadWrite", "Allows reading and writing secrets in Secrets Manager.", "secretsmanager:*"),
 	simplePolicy("/", "AmazonCognitoReadOnly", "Provides read-only access to Cognito.",
 		"cognito-identity:Describe*", "cognito-identity:Get*", "cognito-identity:List*", "cognito-idp:Describe*", "cognito-idp:Get*", "cognito-idp:List*"),
 	simplePolicy("/", "AlexaForBusinessFullAccess", "Provides full access to Alexa for Business.", "a4b:*"),

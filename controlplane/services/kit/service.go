@@ -51,6 +51,8 @@ type Service struct {
 	Tags func(c *action.Call, resource arn.ARN) model.Tags
 	// TagKey is the service's own name for aws:ResourceTag, such as "ec2:ResourceTag", if it has one.
 	TagKey string
+	// TagIndex connects the service to the Resource Groups Tagging API. Every service with tags needs it.
+	TagIndex TagIndex
 
 	// ResourcePolicy returns the account that owns a resource, and the resource's policy as iam.BindPolicy returned it.
 	// It must answer for the resources of all accounts. It is nil if the service has no resource policies.

@@ -22,7 +22,7 @@ type API struct{ keys *seal.Keyring }
 
 // New returns the service.
 func New(env *kit.Env) kit.Service {
-	return kit.Service{API: kms.Service, Register: (&API{env.Keys}).register, Tags: resourceTags, UnsetKeys: unsetKeys}
+	return kit.Service{API: kms.Service, Register: (&API{env.Keys}).register, Tags: resourceTags, TagIndex: tagIndex, UnsetKeys: unsetKeys}
 }
 
 func (a *API) register(r *kit.Registry) {

@@ -53,7 +53,7 @@ func With(w *Writer) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		w := cmp.Or(w, &Writer{Events: noEvents{}, Keys: env.Keys})
 		return kit.Service{
-			API: logs.Service, Register: (&api{env, w.Events, w}).register, Tags: tagsOf,
+			API: logs.Service, Register: (&api{env, w.Events, w}).register, Tags: tagsOf, TagIndex: tagIndex,
 			Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"},
 		}
 	}

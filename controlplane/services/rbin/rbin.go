@@ -22,7 +22,7 @@ import (
 
 // New returns the service.
 func New(*kit.Env) kit.Service {
-	return kit.Service{API: rbin.Service, Register: register, Tags: taggable.Of}
+	return kit.Service{API: rbin.Service, Register: register, Tags: taggable.Of, TagIndex: tagIndex}
 }
 
 func register(r *kit.Registry) {

@@ -44,7 +44,7 @@ func With(cfg Config, regions []string, quotas map[string]int) func(*kit.Env) ki
 	return func(env *kit.Env) kit.Service {
 		a := &API{Config: cfg, env: env, regions: regions, limits: quota.Limits{Cloud: quotas}}
 		return kit.Service{
-			API: route53.Service, Register: a.register, Quotas: allQuotas, Policies: managedPolicies, Tags: tagsOf, Findings: findings,
+			API: route53.Service, Register: a.register, Quotas: allQuotas, Policies: managedPolicies, Tags: tagsOf, TagIndex: tagIndex, Findings: findings,
 		}
 	}
 }

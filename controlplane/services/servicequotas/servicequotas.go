@@ -25,7 +25,7 @@ func With(cloud map[string]int) func(*kit.Env) kit.Service {
 			a.limits.All = env.Quotas() // complete only after all constructors have run
 			a.register(r)
 		}
-		return kit.Service{API: servicequotas.Service, Register: register, Tags: a.resourceTags}
+		return kit.Service{API: servicequotas.Service, Register: register, Tags: a.resourceTags, TagIndex: a.tagIndex()}
 	}
 }
 
@@ -66,10 +66,11 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 
 // serviceNames are the services that have quotas, as Service Quotas names them.
 var serviceNames = map[string]string{
-	"ebs":     "Amazon Elastic Block Store (Amazon EBS)",
-	"ec2":     "Amazon Elastic Compute Cloud (Amazon EC2)",
-	"route53": "Amazon Route 53",
-	"vpc":     "Amazon Virtual Private Cloud (Amazon VPC)",
+	"ebs":            "Amazon Elastic Block Store (Amazon EBS)",
+	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
+	"route53":        "Amazon Route 53",
+	"secretsmanager": "AWS Secrets Manager",
+	"vpc":            "Amazon Virtual Private Cloud (Amazon VPC)",
 }
 
 func noSuch(format string, args ...any) error {

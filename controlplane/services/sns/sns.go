@@ -37,7 +37,7 @@ var (
 func New(env *kit.Env) kit.Service {
 	addAlarmActions(env.Alarms)
 	return kit.Service{
-		API: sns.Service, Register: api{env}.register, Tags: taggable.Of,
+		API: sns.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
 	}
 }

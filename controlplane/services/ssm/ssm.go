@@ -17,7 +17,7 @@ func New(env *kit.Env) kit.Service {
 	a := &API{env}
 	env.Parameter = a.Value
 	return kit.Service{
-		API: ssm.Service, Register: a.register, Tags: tagsOf, TagKey: tagKey, Policies: managedPolicies,
+		API: ssm.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, Policies: managedPolicies,
 		Sensitive: map[string]string{"PutParameter": "Value"},
 	}
 }

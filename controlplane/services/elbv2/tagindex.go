@@ -1,0 +1,46 @@
+package elbv2
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// tagIndex connects the service to the Resource Groups Tagging API.
+var tagIndex = kit.TagIndex{
+	List: func(c *action.Call, all kit.Tagged) {
+		for b := range store.LoadBalancers.By(c, "account", c.Account) {
+			if b.Region == c.Region {
+				listBalancerTags(c, b, all)
+			}
+		}
+		for row := range store.TargetGroups.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+			all[row.ID] = row.Tags
+		}
+		for row := range store.TrustStores.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+			all[row.ID] = row.Tags
+		}
+	},
+	Tag: func(t kit.TagTarget, tags model.Tags) error {
+		list := kit.TagList(tags, func(key, value *string) *elb.Tag { return &elb.Tag{Key: key, Value: value} })
+		return t.Run("elasticloadbalancing:AddTags", &elb.AddTagsInput{ResourceArns: []string{t.ARN}, Tags: list})
+	},
+	Untag: func(t kit.TagTarget, keys []string) error {
+		return t.Run("elasticloadbalancing:RemoveTags", &elb.RemoveTagsInput{ResourceArns: []string{t.ARN}, TagKeys: keys})
+	},
+}
+
+func listBalancerTags(c *action.Call, b *model.LoadBalancer, all kit.Tagged) {
+	if _, err := findBalancer(c, b.ID); err != nil { // the API no longer shows it
+		return
+	}
+	all[b.ID] = b.Tags
+	for l := range store.Listeners.By(c, "balancer", b.ID) {
+		all[l.ID] = l.Tags
+		for row := range store.ListenerRules.By(c, "listener", l.ID) {
+			all[row.ID] = row.Tags
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package secretsmanager
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+// The staging labels that have a meaning.
+const (
+	current  = "AWSCURRENT"
+	previous = "AWSPREVIOUS"
+	pending  = "AWSPENDING"
+)
+
+// maxStages is AWS's limit for the labels of all versions of a secret.
+const maxStages = 20
+
+// stagesOf returns a version's labels in order, or nil.
+func stagesOf(s *model.Secret, version string) (stages []string) {
+	for stage, holder := range s.Stages {
+		if holder == version {
+			stages = append(stages, stage)
+		}
+	}
+	slices.Sort(stages)
+	return stages
+}
+
+// moveStage gives a label to a version. The version that loses AWSCURRENT gets AWSPREVIOUS.
+func moveStage(s *model.Secret, stage, version string) error {
+	if was := s.Stages[stage]; stage == current && was != "" && was != version {
+		s.Stages[previous] = was
+	}
+	if s.Stages[stage] = version; len(s.Stages) > maxStages {
+		return apierr.New("LimitExceededException", "A secret can have at most %d staging labels. Remove a label first.", maxStages)
+	}
+	return nil
+}
+
+func updateStage(c *action.Call, in *sm.UpdateSecretVersionStageRequest) (*sm.UpdateSecretVersionStageResponse, error) {
+	s, err := findActive(c, *in.SecretId)
+	if err != nil {
+		return nil, err
+	}
+	stage, from, to := *in.VersionStage, ptr.Val(in.RemoveFromVersionId), ptr.Val(in.MoveToVersionId)
+	switch holder := s.Stages[stage]; {
+	case from == "" && to == "":
+		err = invalid("Specify MoveToVersionId, RemoveFromVersionId or both.")
+	case from != "" && from != holder:
+		err = invalid("The staging label %s is not attached to the version %s.", stage, from)
+	case from == "" && holder != "" && holder != to:
+		err = invalid("The staging label %s is attached to the version %s. To move it, specify that version in RemoveFromVersionId.", stage, holder)
+	case to == "" && stage == current:
+		err = invalid("The staging label %s cannot be removed. You can only move it to another version.", current)
+	case to == "":
+		delete(s.Stages, stage)
+	case versionOf(c, s, to) == nil:
+		err = noValue("VersionId", to)
+	default:
+		err = moveStage(s, stage, to)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &sm.UpdateSecretVersionStageResponse{ARN: &s.ID, Name: &s.Name}, save(c, s)
+}
