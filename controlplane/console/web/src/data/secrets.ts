@@ -1,0 +1,47 @@
+/** Calls of Secrets Manager. */
+import { done, target } from "./api.ts";
+import type { Tag } from "./tags.ts";
+import { quoted } from "./tools.ts";
+
+/** Times are seconds since 1970. */
+export interface Secret {
+  readonly ARN: string;
+  readonly Name: string;
+  readonly Description?: string;
+  readonly KmsKeyId?: string;
+  readonly LastChangedDate: number;
+  readonly DeletedDate?: number;
+  readonly Tags: readonly Tag[];
+}
+
+export interface Version { readonly VersionId: string; readonly VersionStages?: readonly string[]; readonly CreatedDate: number }
+
+export const secrets = <T>(region: string, action: string, body: object): Promise<T> => target<T>(region, "secretsmanager", `secretsmanager.${action}`, body);
+
+/** Calls an action for one secret. */
+export const ask = <T>(s: Secret, action: string, body: object = {}): Promise<T> => secrets<T>(regionOf(s), action, { SecretId: s.ARN, ...body });
+
+export const regionOf = (s: Secret): string => s.ARN.split(":")[3] ?? "";
+
+const dashed = (name: string): string => name.replace(/\B[A-Z]/g, "-$&").toLowerCase();
+
+type Members = Readonly<Record<string, string | number | boolean | undefined>>;
+
+function option([name, value]: [string, Members[string]]): string {
+  if (value === undefined) return "";
+  if (typeof value === "boolean") return ` --${value ? "" : "no-"}${dashed(name)}`;
+  return ` --${dashed(name)} ${name === "SecretString" ? "file://secret.txt" : quoted(String(value))}`;
+}
+
+/** Calls an action that changes something, and reports its equivalent command without the secret value. */
+export async function write(region: string, action: string, body: Members): Promise<void> {
+  await secrets(region, action, body);
+  done({ command: `aws secretsmanager ${dashed(action)} --region ${region}${Object.entries(body).map(option).join("")}` });
+}
+
+export const change = (s: Secret, action: string, body: Members = {}): Promise<void> => write(regionOf(s), action, { SecretId: s.Name, ...body });
+
+export async function listSecrets(region: string, NextToken?: string): Promise<Secret[]> {
+  const page = await secrets<{ SecretList: Secret[]; NextToken?: string }>(region, "ListSecrets", { IncludePlannedDeletion: true, SortBy: "name", NextToken });
+  return page.NextToken === undefined ? page.SecretList : [...page.SecretList, ...(await listSecrets(region, page.NextToken))];
+}

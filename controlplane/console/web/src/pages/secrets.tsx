@@ -1,0 +1,83 @@
+/** The list of secrets, and a secret's page. A value is only fetched when the user asks for it. */
+import type { VNode } from "preact";
+import { failedWith } from "../data/resources.ts";
+import { ask, change, listSecrets, regionOf, secrets, type Secret, type Version } from "../data/secrets.ts";
+import { quoted } from "../data/tools.ts";
+import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue } from "../forms/secrets.tsx";
+import { setTagForm } from "../forms/tags.ts";
+import { Frame } from "../frame.tsx";
+import { Called, Link, When } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { Wrong } from "../parts/parts.tsx";
+import { useRoute } from "../parts/route.ts";
+import { useResource } from "../parts/use-resource.ts";
+import { words } from "../words.ts";
+import { secretWords as w } from "../words/secrets.ts";
+import { tagWords } from "../words/tags.ts";
+
+const active = (s: Secret): boolean => s.DeletedDate === undefined;
+const stateOf = (s: Secret): string => (active(s) ? w.active : w.scheduled);
+
+const secretRow = (s: Secret): Thing => ({
+  id: s.ARN,
+  cells: [
+    <Link to={`/secrets/${regionOf(s)}?name=${encodeURIComponent(s.Name)}`} name={s.Name} />,
+    stateOf(s), s.Description ?? "", <When at={new Date(s.LastChangedDate * 1000)} />,
+  ],
+  deeds: [
+    active(s) ? formDeed(w.show, () => showValue(s)) : { name: w.restore, run: () => change(s, "RestoreSecret") },
+    formDeed(words.lists.delete, () => deleteSecret(s)),
+  ],
+});
+
+async function versionRows(s: Secret): Promise<Thing[]> {
+  const { Versions } = await ask<{ Versions: Version[] }>(s, "ListSecretVersionIds", { IncludeDeprecated: true }); // one page holds all
+  const current = Versions.find((v) => v.VersionStages?.includes("AWSCURRENT"))?.VersionId;
+  return Versions.reverse().map(({ VersionId: id, VersionStages = [], CreatedDate }) => {
+    const run = (): Promise<void> => change(s, "UpdateSecretVersionStage", { VersionStage: "AWSCURRENT", MoveToVersionId: id, RemoveFromVersionId: current });
+    const deeds = [formDeed(w.show, () => showValue(s, id)), ...(id === current ? [] : [{ name: w.makeCurrent, sure: w.becomesCurrent(id), singleRow: true, run }])];
+    return { id, cells: [<Called name={id} id="" />, VersionStages.join(", "), <When at={new Date(CreatedDate * 1000)} />], deeds: active(s) ? deeds : [] };
+  });
+}
+
+function SecretPage({ region, name }: { region: string; name: string }): VNode {
+  const [s, failure] = useResource(() => secrets<Secret>(region, "DescribeSecret", { SecretId: name })
+    .catch((e: unknown) => (failedWith(e, "ResourceNotFoundException") ? undefined : Promise.reject(e))));
+  if (s === undefined || s === null) return <><Wrong of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
+  return (
+    <>
+      <dl class="facts">
+        <dt>{w.name}</dt><dd>{s.Name}</dd>
+        <dt>ARN</dt><dd>{s.ARN}</dd>
+        <dt>{w.state}</dt><dd>{stateOf(s)}</dd>
+        <dt>{w.description}</dt><dd>{s.Description}</dd>
+        <dt>{w.key}</dt><dd>{s.KmsKeyId ?? "alias/aws/secretsmanager"}</dd>
+        <dt>{w.tags}</dt><dd>{s.Tags.map((t) => `${t.Key}=${t.Value}`).join(", ")}</dd>
+      </dl>
+      {active(s) && (
+        <div class="row wrap">
+          <FormButton label={w.edit} form={() => editSecret(s)} />
+          <FormButton label={w.policy} form={() => editPolicy(s)} />
+          <FormButton label={tagWords.set} form={() => setTagForm([{ region, ResourceARN: s.ARN, Tags: s.Tags }])} />
+        </div>
+      )}
+      <List global key={stateOf(s)} title={w.versions} none={w.noVersions} create={active(s) ? [putValue(s)] : []} load={() => versionRows(s)}
+        columns={[[w.version], [w.stages, "tall reason"], [w.created, "p2"]]} />
+    </>
+  );
+}
+
+export function Secrets({ region }: { region: string }): VNode {
+  const name = useRoute().searchParams.get("name");
+  const command = name === null ? "list-secrets" : `describe-secret --region ${quoted(region)} --secret-id ${quoted(name)}`;
+  return (
+    <Frame title={words.places.secrets} command={`aws secretsmanager ${command}`}>
+      <div class="head"><h1>{words.places.secrets}</h1></div>
+      {name !== null ? <SecretPage key={`${region} ${name}`} region={region} name={name} /> : (
+        <List title={w.title} none={w.none} create={[createSecret]} load={async (r) => (await listSecrets(r)).map(secretRow)}
+          columns={[[w.name], [w.state, "p2"], [w.description, "long p3"], [w.changed, "p2"]]} />
+      )}
+    </Frame>
+  );
+}

@@ -1,0 +1,56 @@
+/** The tag editor: it finds resources of all services by tag, and changes their tags. */
+import type { VNode } from "preact";
+import { useCloud } from "../data/cloud.ts";
+import { findTagged, type Tagged } from "../data/tags.ts";
+import { removeTagsForm, setTagForm, tagByARN } from "../forms/tags.ts";
+import { Frame } from "../frame.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { List, filterOf, formDeed, type Thing } from "../parts/list.tsx";
+import { go, useRoute } from "../parts/route.ts";
+import { hasWords, textOf } from "../parts/sheet.tsx";
+import { words } from "../words.ts";
+import { tagWords as w } from "../words/tags.ts";
+
+function row(r: Tagged): Thing {
+  const [, , service, region, , ...name] = r.ResourceARN.split(":");
+  return {
+    id: r.ResourceARN,
+    cells: [<span title={r.ResourceARN}>{name.join(":")}</span>, r.Tags.map((t) => `${t.Key}=${t.Value}`).join(", "), service, region],
+    deeds: [formDeed(w.set, () => setTagForm([r])), formDeed(w.remove, () => removeTagsForm([r]))],
+  };
+}
+
+const filters = ["key", "value", "type"] as const;
+
+function search(e: SubmitEvent): void {
+  e.preventDefault();
+  const entered = new FormData(e.currentTarget as HTMLFormElement);
+  go(`/tags?${new URLSearchParams(filters.map((name) => [name, String(entered.get(name)).trim()]))}`);
+}
+
+export function Tags(): VNode {
+  const regions = useCloud().session?.regions ?? [], query = useRoute().searchParams;
+  const [key = "", value = "", type = ""] = filters.map((name) => query.get(name) ?? "");
+  const find = (): Promise<Tagged[]> => findTagged(regions, key, value, type);
+  // A change of all results must leave out the rows that the list's own filter hides.
+  const visible = hasWords(query.get(filterOf(w.title)) ?? "");
+  const shown = async (): Promise<Tagged[]> => (await find()).filter((r) => visible(`${r.ResourceARN} ${row(r).cells.map(textOf).join(" ")}`));
+  return (
+    <Frame title={words.places.tags} command="aws resourcegroupstaggingapi get-resources">
+      <div class="head"><h1>{words.places.tags}</h1></div>
+      <form class="row wrap" onSubmit={search}>
+        {filters.map((name) => (
+          <input key={`${name} ${query.get(name)}`} class="input narrow" name={name} aria-label={w[name]}
+            placeholder={name === "type" ? w.typeExample : w[name]} defaultValue={query.get(name) ?? ""} />
+        ))}
+        <button class="btn">{w.search}</button>
+      </form>
+      <div class="row wrap">
+        <FormButton label={w.setAll} form={async () => setTagForm(await shown())} />
+        <FormButton label={w.removeAll} form={async () => removeTagsForm(await shown())} />
+      </div>
+      <List global key={JSON.stringify([key, value, type])} title={w.title} none={w.none} create={[tagByARN]} load={async () => (await find()).map(row)}
+        columns={[[w.resource, "tall reason"], [w.tags, "tall reason"], [w.service, "p2"], ["Region", "p3"]]} />
+    </Frame>
+  );
+}
