@@ -20,10 +20,12 @@ import (
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
 	"github.com/micacloud/mica/controlplane/services/s3"
+	"github.com/micacloud/mica/controlplane/services/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
 	"github.com/micacloud/mica/controlplane/services/ssm"
 	"github.com/micacloud/mica/controlplane/services/sts"
+	"github.com/micacloud/mica/controlplane/services/tagging"
 )
 
 // Config is the services' environment, and the parts of it whose types belong to one service.
@@ -56,9 +58,11 @@ func New(c Config) *kit.Env {
 		rbin.New,
 		route53.With(c.Route53, regions, c.EC2.Quotas),
 		s3.With(regions, c.EC2.Quotas),
+		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
 		ssm.New,
 		sts.New,
+		tagging.New,
 	)
 }

@@ -1,11 +1,14 @@
 package s3
 
 import (
+	"maps"
+
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
 
@@ -52,4 +55,27 @@ func deleteTags(c *action.Call, in *s3.DeleteBucketTaggingRequest) (*s3.DeleteBu
 		b.Tags = nil
 		return nil
 	})
+}
+
+// tagIndex connects buckets to the Resource Groups Tagging API.
+var tagIndex = kit.TagIndex{
+	List: func(c *action.Call, all kit.Tagged) {
+		for b := range store.Buckets.By(c, "account", c.Account) {
+			if b.Region == c.Region {
+				all[b.ARN()] = b.Tags
+			}
+		}
+	},
+	Tag: func(t kit.TagTarget, tags model.Tags) error {
+		next := tagsOf(t.Call, t.Parsed()).Clone()
+		maps.Copy(next, tags)
+		return replaceTags(t, next)
+	},
+	Untag: func(t kit.TagTarget, keys []string) error {
+		return replaceTags(t, tagRule.Remove(tagsOf(t.Call, t.Parsed()), keys))
+	},
+}
+
+func replaceTags(t kit.TagTarget, tags model.Tags) error {
+	return t.Run("s3:PutBucketTagging", &s3.PutBucketTaggingRequest{Bucket: new(t.Parsed().Resource), Tagging: &s3.Tagging{TagSet: showTags(tags)}})
 }
