@@ -59,10 +59,6 @@ type Service struct {
 	// It must answer for the resources of all accounts. It is nil if the service has no resource policies.
 	ResourcePolicy func(c *action.Call, resource arn.ARN) (owner, policy string)
 
-	// ResourcePolicy returns the account that owns a resource, and the resource's policy as iam.BindPolicy returned it.
-	// It must answer for the resources of all accounts. It is nil if the service has no resource policies.
-	ResourcePolicy func(c *action.Call, resource arn.ARN) (owner, policy string)
-
 	// UnsetKeys are the condition keys that AWS documents for the service but that cannot apply here, each with the
 	// reason. An entry is a key, or an action, a space and a key; * stands for any characters. The key "resource"
 	// means that the action is authorized on "*" although AWS documents a resource type.
