@@ -84,8 +84,8 @@ var Rules = []Rule{
 		Reason: "only one package changes the kernel's network"},
 	{From: []string{"..."}, Except: []string{"controlplane/state/store", "proto/agentpb"}, Deny: []string{"unsafe"},
 		Reason: "rows are decoded by address, for speed; all other hand-written code keeps Go's memory safety"},
-	{From: []string{"..."}, Deny: []string{"github.com/aws/..."},
-		Reason: "AWS's client libraries are used only by the client tests, in a separate module"},
+	{From: []string{"..."}, Except: []string{"controlplane/objects/engine"}, Deny: []string{"github.com/aws/...", "github.com/versity/..."},
+		Reason: "only the object engine uses versitygw, whose interfaces have the types of AWS's SDK; the client tests are a separate module"},
 }
 
 // Bound says whether the rule speaks of the package pkg (relative to the module).

@@ -129,7 +129,7 @@ func (s Subject) nameless(t *testing.T) {
 // names: reading actions are those that AWS names so. Their handlers get a transaction
 // that cannot write.
 func (s Subject) names(t *testing.T) {
-	reading := []string{"Describe", "Get", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test", "ExportClientVpn", "BatchGet", "Validate"}
+	reading := []string{"Describe", "Get", "Head", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test", "ExportClientVpn", "BatchGet", "Validate"}
 	for a := range s.Registry.Actions() {
 		reads := slices.ContainsFunc(reading, func(p string) bool { return strings.HasPrefix(a.Name, p) })
 		if a.Name == "GetSessionToken" || a.Name == "GetFederationToken" { // the first one makes the key that seals them
@@ -158,7 +158,8 @@ func (s Subject) anonymous(t *testing.T) {
 		if a.Name == "AssumeRoleWithWebIdentity" { // a token is what it asks for
 			continue
 		}
-		if got := b.ask(a, nil, smallest(a)); got.status/100 != 4 || got.code != says(a, "MissingAuthenticationToken") {
+		// Without a signature or a known bucket, nothing shows that a request is for S3.
+		if got := b.ask(a, nil, smallest(a)); got.status/100 != 4 || got.code != says(a, "MissingAuthenticationToken") && a.Of.Name != "s3" {
 			t.Errorf("%s without a signature: %d %s", a.Name, got.status, got.code)
 		}
 		q := smallest(a).with("Zzz", "not looked at")

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/seal"
@@ -49,7 +50,7 @@ func registry() *wire.Registry[*action.Call] {
 	return services.New(services.Config{EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/16"), ImageBuckets: map[string]string{"disks": "/srv/disks"},
-	}, Env: kit.Env{CheckTarget: func(string, string) error { return nil }, Keys: sealing}}).Registry
+	}, Env: kit.Env{CheckTarget: func(string, string) error { return nil }, Keys: sealing, Objects: servicetest.EmptyStore{}}}).Registry
 }
 
 // sealing are the keys of all states here.
@@ -125,6 +126,7 @@ func TestLaws(t *testing.T) {
 		PreparedEffects: preparedEffects,
 		Plausible:       plausible,
 		Things: map[string][]Request{
+			"s3":      {{"CreateBucket", `{"Bucket": "data"}`}},
 			"route53": zoneThings, "iam": accessThings, "sts": {{"GetSessionToken", ""}},
 			"cloudtrail": {
 				{"CreateTrail", `{"Name": "all", "S3BucketName": "calls", "TagsList": [{"Key": "team", "Value": "a"}]}`},
@@ -316,6 +318,7 @@ func plausible(v store.View) map[string]string {
 		out["VolumeId"] = x.ID
 	}
 	addZoneNames(v, out)
+	out["s3.Bucket"], out["s3.x-amz-expected-bucket-owner"] = "data", account
 	return out
 }
 

@@ -38,6 +38,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"servicequotas":        {"ListServices", `{"MaxResults": 101}`, "IllegalArgumentException"},
 		"secretsmanager":       {"ListSecrets", `{"MaxResults": 101}`, "InvalidParameterException"},
 		"tagging":              {"GetTagValues", `{"Key": "` + long + `"}`, "InvalidParameterException"},
+		"s3":                   {"ListBuckets", `{"max-buckets": 0}`, "InvalidArgument"},
 		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
 		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
 		"sts":                  {"GetSessionToken", "DurationSeconds=1", "ValidationError"},
@@ -117,7 +118,6 @@ func TestAbsentServices(t *testing.T) {
 		head                        []string
 		kind, says                  string
 	}{
-		{"s3", "PUT", "/bucket/key", "x", form, "text/xml", "?>\n<Error><Code>UnsupportedOperation</Code>"},
 		{"cloudfront", "DELETE", "/2020-05-31/distribution/E", "", nil, "text/xml", wrapped},
 		{"rds", "POST", "/", "Action=DescribeDBInstances", form, "text/xml", wrapped},
 		{"elasticloadbalancing", "POST", "/", "Action=DescribeLoadBalancers&Version=2012-06-01", form, "text/xml", "Classic"},

@@ -131,16 +131,26 @@ func (q request) rest(a *wire.Action[*action.Call]) (r *http.Request, body strin
 			head.Set(name, take(name))
 		}
 	}
-	if way.Payload != "" && rest[way.Payload] != nil {
+	for _, name := range way.Selectors {
+		query.Set(name, "")
+	}
+	switch {
+	case way.Payload == "" || rest[way.Payload] == nil:
+	case way.Root != "":
+		body = string(appendElement(nil, way.Root, rest[way.Payload]))
+		delete(rest, way.Payload)
+	case a.Of.Name == protocol.S3:
+		body = take(way.Payload)
+	default:
 		raw, _ := base64.StdEncoding.DecodeString(take(way.Payload))
 		body = string(raw)
 	}
 	target := strings.Join(path, "/")
-	if way.Payload == "" && way.Method != http.MethodGet && way.Method != http.MethodDelete {
+	if way.Payload == "" && !slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodDelete}, way.Method) {
 		if body = (request{doc: rest}).String(); way.Root != "" {
 			body = string(appendElement(nil, way.Root, rest))
 		}
-	} else if len(rest) > 0 {
+	} else if len(rest)+len(query) > 0 {
 		for name, value := range maps.Clone(rest) {
 			if list, ok := value.([]any); ok {
 				for _, rest[name] = range list {
@@ -171,7 +181,9 @@ func sampled(of *wire.Service, sent wiretest.Sample) request {
 		panic(err) // it came from the client's own library
 	}
 	q := request{doc: map[string]any{}}
-	if in.Payload != "" {
+	if in.Payload != "" && in.Root != "" {
+		q.doc[in.Payload] = readElements(sent.Body, in.Root)
+	} else if in.Payload != "" {
 		q.doc[in.Payload] = base64.StdEncoding.EncodeToString(sent.Body)
 	} else if len(sent.Body) > 0 && in.Root != "" {
 		q.doc = readElements(sent.Body, in.Root)
@@ -214,6 +226,9 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	if got.status == http.StatusOK && a.Name == "GetSnapshotBlock" { // it answers with bytes
 		return got
 	}
+	if got.status/100 == 2 && a.Of.Name == protocol.S3 && route(a).AnswerRoot == "" { // the body is empty or a policy
+		return got
+	}
 	if strings.HasPrefix(w.Header().Get("Content-Type"), "application/") {
 		var doc struct {
 			Type string `json:"__type"`
@@ -227,6 +242,7 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	var doc struct {
 		EC2   string `xml:"Errors>Error>Code"`
 		Query string `xml:"Error>Code"`
+		S3    string `xml:"Code"`
 	}
 	if err := xml.Unmarshal(w.Body.Bytes(), &doc); err != nil {
 		b.t.Errorf("%s: not XML: %v\n%s", a.Name, err, got.text)
@@ -235,6 +251,6 @@ func (b *bench) ask(a *wire.Action[*action.Call], as *auth.Signer, q request) an
 	if got.id == "" || !onlyInHeader && !strings.Contains(got.text, got.id) {
 		b.t.Errorf("%s: the answer lacks the request id %q", a.Name, got.id)
 	}
-	got.code = doc.EC2 + doc.Query
+	got.code = doc.EC2 + doc.Query + doc.S3
 	return got
 }

@@ -77,6 +77,7 @@ func (w *world) set(values map[string]string) { maps.Copy(w.values, values) }
 
 func (w *world) call(tx *store.Tx) *action.Call {
 	who := action.Identity{Account: account, Region: region, User: "root"}
+	who.Signature = action.Signature{Algorithm: "AWS4-HMAC-SHA256", Time: time.Now(), Payload: "UNSIGNED-PAYLOAD", TLS: "1.3"}
 	return &action.Call{Tx: tx, Context: context.Background(), Account: account, Region: region, Identity: who}
 }
 

@@ -1,0 +1,16 @@
+package permissions
+
+import (
+	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
+	"github.com/micacloud/mica/controlplane/services/servicetest"
+)
+
+func init() {
+	fixtures["s3"] = func(w *world) {
+		w.Objects = servicetest.EmptyStore{}
+		do[s3.CreateBucketOutput](w, "s3:CreateBucket", &s3.CreateBucketRequest{
+			Bucket: new("data"), CreateBucketConfiguration: &s3.CreateBucketConfiguration{Tags: []*s3.Tag{{Key: new("team"), Value: new("a")}}},
+		})
+		w.set(map[string]string{"Bucket": "data"})
+	}
+}
