@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"slices"
 	"bytes"
 	"crypto/sha1"
 	"crypto/sha256"
@@ -55,7 +56,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Config{}).Registry.Actions() {
 		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
-		if a.Service != "ec2" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" {
+		if a.Service != "ec2" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" && !slices.Contains(absentBucketSettings, a.Name) {
 			wantCalled(a.Of.Signs, a.Name)
 		}
 	}

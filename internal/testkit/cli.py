@@ -64,7 +64,7 @@ def run(service, args, key):
                 os.dup2(err.fileno(), 2)
                 if key:
                     driver.session.set_credentials(*key)
-                status = driver.main(["--endpoint-url", endpoint, "--output", "json", service, *args])
+                status = driver.main(["--endpoint-url", endpoint, "--output", "json", "s3api" if service == "s3" else service, *args])
             except SystemExit as e:
                 status = e.code
             finally:

@@ -32,7 +32,7 @@ var groups = []group{
 		covers:  []string{"controlplane/backup", "hostagent/snapshot", "imagestore/repository", "internal/backupkey", "internal/backuptest"},
 	},
 	{
-		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, and the SDKs for Go and JavaScript", minutes: 15, parallel: 2,
+		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript", minutes: 17, parallel: 2,
 		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
 		covers:  []string{"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2"},
 	},
@@ -90,9 +90,9 @@ var groups = []group{
 		covers: []string{"controlplane/services/autoscaling", "controlplane/compute/balancing", "controlplane/monitor/alarm", "controlplane/monitor/telemetry", "hostagent/balancer"},
 	},
 	{
-		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes under faults", minutes: 22,
+		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes and buckets under faults", minutes: 28,
 		prepare: []string{install + "long-storage"},
-		covers:  []string{"imagestore", "hostagent/snapshot", "hostagent/blockserver", "hostagent/hypervisor"},
+		covers:  []string{"imagestore", "hostagent/snapshot", "hostagent/blockserver", "hostagent/hypervisor", "controlplane/objects"},
 	},
 	{
 		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers", minutes: 10, parallel: 2,
