@@ -22,8 +22,10 @@ type ObjectCall struct {
 	*action.Call
 	Operation string
 	// Request has the bucket in its path, also if the client put it into the host name.
-	Request   *http.Request
-	Signature *auth.S3Signature
+	Request *http.Request
+	// HostBucket is the bucket in the host name, or empty.
+	HostBucket string
+	Signature  *auth.S3Signature
 }
 
 // ServeObject authorizes and answers a call. It returns either the status that it wrote, or an error to write.
@@ -119,8 +121,10 @@ func (c *exchange) admitS3() (*protocol.Route, error) {
 		c.w.Header().Set("x-amz-bucket-region", b.Region)
 	}
 	verifier, ok := c.s.auth.(s3Authenticator)
-	if !ok || sent.Header.Get("X-Amz-Account-Id") != "" { // S3 Control signs like S3
-		return nil, protocol.ErrAbsent("s3control")
+	if !ok || sent.Header.Get("X-Amz-Account-Id") != "" { // S3 Control signs like S3, but has another form of errors
+		c.service = protocol.Absent("s3control", true, sent)
+		// Terraform then reads a bucket's tags with S3's own action.
+		return nil, apierr.WithStatus(http.StatusNotImplemented, "NotImplemented", "This cloud does not support S3 Control.")
 	}
 	var err error
 	if c.who, c.s3, err = verifier.AuthenticateS3(sent, inHost); err != nil {
@@ -160,7 +164,7 @@ func (c *exchange) serveObject() error {
 		return err
 	}
 	c.s.used(c.who, c.began)
-	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s3})
+	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s.hostBucket(c.r.Host), c.s3})
 	if err != nil {
 		c.auditDenial(err)
 		return err

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -60,20 +61,20 @@ func (e *external) DeleteBucket(ctx context.Context, bucket string) error {
 	return e.S3Proxy.DeleteBucket(ctx, bucket)
 }
 
-// PutObject and UploadPart check checksums here and do not pass them on, because a checksum in a trailer is not known
-// when the request to the store begins.
+// PutObject and UploadPart do not pass on a checksum from a trailer, because it is not known when the request to the store
+// begins. The engine checks it.
 func (e *external) PutObject(ctx context.Context, in s3response.PutObjectInput) (s3response.PutObjectOutput, error) {
 	body := holdLastByte(in.Body)
 	in.Body, in.ChecksumAlgorithm = body, ""
 	out, err := e.S3Proxy.PutObject(ctx, in)
-	return out, body.finish(err)
+	return out, cmp.Or(body.Detach(), err)
 }
 
 func (e *external) UploadPart(ctx context.Context, in *s3.UploadPartInput) (*s3.UploadPartOutput, error) {
 	body := holdLastByte(in.Body)
 	in.Body, in.ChecksumAlgorithm = body, ""
 	out, err := e.S3Proxy.UploadPart(ctx, in)
-	return out, body.finish(err)
+	return out, cmp.Or(body.Detach(), err)
 }
 
 func (e *external) CreateMultipartUpload(ctx context.Context, in s3response.CreateMultipartUploadInput) (s3response.InitiateMultipartUploadResult, error) {
@@ -88,18 +89,11 @@ func (e *external) CopyObject(ctx context.Context, in s3response.CopyObjectInput
 	return e.S3Proxy.CopyObject(ctx, in)
 }
 
-// heldBody passes on a body's last byte only after the body's digests have been checked. The store thus never receives a
-// complete body that Mica refuses.
-type heldBody struct {
-	objects.SharedBody
+// holdLastByte passes on a body's last byte only after the body's digests have been checked. The store thus never receives
+// a complete body that Mica refuses.
+func holdLastByte(r io.Reader) *objects.SharedBody {
+	return &objects.SharedBody{From: lookahead{bufio.NewReader(r)}}
 }
-
-func holdLastByte(r io.Reader) *heldBody {
-	return &heldBody{objects.SharedBody{From: lookahead{bufio.NewReader(r)}}}
-}
-
-// finish ends the use of the request's body, and prefers the body's error to that of the store.
-func (b *heldBody) finish(err error) error { return errors.Join(b.Detach(), err) }
 
 type lookahead struct{ r *bufio.Reader }
 

@@ -21,8 +21,9 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 )
 
-// All paths are relative to the directory "current", which versitygw makes the working directory.
+// All paths are relative to currentDir, which versitygw makes the working directory.
 const (
+	currentDir    = "current"
 	versionsDir   = "../versions"
 	locksDir      = "../locks"
 	stagingPrefix = "staging-"
@@ -46,7 +47,7 @@ type folder struct {
 }
 
 func openFolder(at objects.Location) (store, error) {
-	current := filepath.Join(at.Dir, "current")
+	current := filepath.Join(at.Dir, currentDir)
 	for _, dir := range []string{".", versionsDir, locksDir} {
 		if err := os.MkdirAll(filepath.Join(current, dir), 0o700); err != nil {
 			return nil, err

@@ -2,8 +2,11 @@ package engine
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/valyala/fasthttp"
 	"github.com/versity/versitygw/s3err"
 	"github.com/versity/versitygw/s3response"
 
@@ -27,8 +30,21 @@ func (f *folder) GetObject(ctx context.Context, in *s3.GetObjectInput) (*s3.GetO
 	out, err := f.Posix.GetObject(ctx, in)
 	if err == nil {
 		out.VersionId = shownVersion(ctx, out.VersionId)
+		offerFile(ctx, in, out)
 	}
 	return out, err
+}
+
+// offerFile sets objects.HeaderFile. Taking the offer costs the server a connection, so small bodies have none.
+func offerFile(ctx context.Context, in *s3.GetObjectInput, out *s3.GetObjectOutput) {
+	if ptr.Val(out.ContentLength) < 4<<20 {
+		return
+	}
+	if v, _ := (object{*in.Bucket, *in.Key}).find(ptr.Val(in.VersionId)); v != nil && v.etag == ptr.Val(out.ETag) {
+		if info, err := os.Stat(v.path); err == nil && info.ModTime().Equal(ptr.Val(out.LastModified)) {
+			ctx.(*fasthttp.RequestCtx).Response.Header.Set(objects.HeaderFile, objects.DescribeFile(filepath.Join(currentDir, v.path), info))
+		}
+	}
 }
 
 func (f *folder) HeadObject(ctx context.Context, in *s3.HeadObjectInput) (*s3.HeadObjectOutput, error) {

@@ -69,6 +69,7 @@ func TestAbsentFeaturesAreRefused(t *testing.T) {
 	c.fails("InvalidArgument", "DELETE /data?future", "")
 	c.fails("NotImplemented", "PUT /data?encryption", sampleBodies["PutBucketEncryption"])
 	c.fails("NoSuchKey", "GET /data/key", "")
+	c.equal(c.do("GET /v20180820/tags/x", "", "x-amz-account-id: 1").all("/Type><Code"), "NotImplemented")
 }
 
 func TestVirtualHosts(t *testing.T) {
@@ -184,6 +185,7 @@ func TestMultipartUploads(t *testing.T) {
 	c.equal(c.ok(complete, parts).all("ETag"), first.all("ETag"))
 	c.has("/data/key", large+"end")
 	c.has("/data/key?partNumber=2", "end")
+	c.equal(c.ok("GET /data/key", "", fmt.Sprint("Range: bytes=10-", len(large))).body, large[10:]+"e")
 	c.equal(c.ok("GET /data?uploads", "").all("UploadId"), "")
 }
 

@@ -3,8 +3,10 @@ package gateway
 import (
 	"bytes"
 	"encoding/xml"
+	"html"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -93,14 +95,32 @@ func (x *exchange) sendObject(resp *http.Response) {
 	x.w.Header().Set("X-Content-Type-Options", "nosniff")
 	x.status = resp.StatusCode
 	x.w.WriteHeader(x.status)
-	if _, err := objects.Copy(clientWriter{x}, resp.Body); err != nil {
+	if err := x.sendBody(resp.Body); err != nil {
 		panic(http.ErrAbortHandler) // so that the client sees a broken response, not a short object
 	}
 }
 
+func (x *exchange) sendBody(body io.Reader) (err error) {
+	file, ok := body.(*objects.FileBody)
+	if !ok || x.Identity.Signature.TLS != "" {
+		_, err = objects.Copy(clientWriter{x}, body)
+		return err
+	}
+	const piece = 1 << 20
+	for left := file.N; left > 0 && err == nil; left -= piece { // without TLS, this is sendfile
+		x.extendWrite()
+		_, err = io.CopyN(x.w, file.R, min(left, piece))
+	}
+	return err
+}
+
 // withPublicNames replaces the engine's names in a response. A bucket's ID is random and secret, so no key contains it.
 func (x *exchange) withPublicNames(document []byte, resp *http.Response) []byte {
-	pairs := []string{"http://engine/" + x.bucket.ID, "/" + x.bucket.Name, x.bucket.ID, x.bucket.Name}
+	location := url.URL{Scheme: "http", Host: strings.TrimPrefix(x.Request.Host, x.HostBucket+"."), Path: x.bucket.Name}
+	if x.Identity.Secure {
+		location.Scheme = "https"
+	}
+	pairs := []string{"http://engine/" + x.bucket.ID, html.EscapeString(location.String()), x.bucket.ID, x.bucket.Name}
 	if x.source != nil {
 		pairs = append(pairs, x.source.ID, x.source.Name)
 	}

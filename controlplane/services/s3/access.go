@@ -78,7 +78,7 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 		r = r.With("s3:x-amz-acl", ptr.Val(in.ACL))
 	}
 	if b == nil {
-		r.Missing = noSuchBucket(name) // names are public, because they are unique in the cloud
+		r.Missing = errNoSuchBucket // names are public, because they are unique in the cloud
 	}
 	return []wire.Resource{r}
 }

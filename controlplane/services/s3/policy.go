@@ -18,7 +18,7 @@ import (
 const maxPolicy = 20 << 10
 
 var (
-	errNoPolicy      = notFound("NoSuchBucketPolicy", "The bucket has no policy.")
+	errNoPolicy      = notFound("NoSuchBucketPolicy", "The bucket policy does not exist.")
 	errForeignPolicy = apierr.WithStatus(http.StatusMethodNotAllowed, "MethodNotAllowed", "Only the bucket's own account can use its policy actions.")
 )
 

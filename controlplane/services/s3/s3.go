@@ -87,7 +87,7 @@ func (a *API) client(b *model.Bucket) objects.Bucket {
 func Find(c *action.Call, name, expectedOwner *string) (*model.Bucket, error) {
 	b := store.Buckets.Get(c, *name)
 	if b == nil {
-		return nil, noSuchBucket(*name)
+		return nil, errNoSuchBucket
 	}
 	if expectedOwner != nil && *expectedOwner != b.Account {
 		return nil, denied("The bucket does not belong to the expected account.")
@@ -108,9 +108,7 @@ func change[Out any](c *action.Call, name, expectedOwner *string, edit func(*mod
 	return new(Out), store.Buckets.Put(c.Tx, &next)
 }
 
-func noSuchBucket(name string) error {
-	return notFound("NoSuchBucket", "The bucket %q does not exist.", apierr.Clip(name))
-}
+var errNoSuchBucket = notFound("NoSuchBucket", "The specified bucket does not exist.")
 
 func notFound(code, format string, args ...any) error {
 	return apierr.WithStatus(http.StatusNotFound, code, format, args...)

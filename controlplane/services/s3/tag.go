@@ -38,7 +38,7 @@ func getTags(c *action.Call, in *s3.GetBucketTaggingRequest) (*s3.GetBucketTaggi
 		return nil, err
 	}
 	if len(b.Tags) == 0 {
-		return nil, notFound("NoSuchTagSet", "The bucket has no tags.")
+		return nil, notFound("NoSuchTagSet", "The TagSet does not exist.")
 	}
 	return &s3.GetBucketTaggingOutput{TagSet: showTags(b.Tags)}, nil
 }

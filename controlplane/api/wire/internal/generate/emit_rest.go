@@ -16,6 +16,9 @@ func (g *generator) routes() {
 			continue
 		}
 		op := g.Operations[name]
+		if name == "PutBucketTagging" || name == "PutBucketPolicy" { // S3 differs from its model
+			op.HTTP.Status = http.StatusNoContent
+		}
 		path, _, _ := strings.Cut(op.HTTP.URI, "?")
 		g.printf("{Action: %q, Method: %q, Path: %q, Status: %d", name, op.HTTP.Method, path, cmp.Or(op.HTTP.Status, http.StatusOK))
 		if g.isS3() {

@@ -1,3 +1,8 @@
+# With an account ID, the provider asks for a bucket's tags at ACCOUNT.127.0.0.1, which no resolver knows.
+provider "aws" {
+  skip_requesting_account_id = true
+}
+
 resource "aws_s3_bucket" "files" {
   bucket        = "files"
   force_destroy = true
