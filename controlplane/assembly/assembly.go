@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects/gateway"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -77,6 +78,7 @@ func New(c Config) (*Server, error) {
 	c.Front.Access = s.Services.Access
 	if c.Services.Objects != nil {
 		c.Front.Objects = gateway.New(s.Services)
+		c.Hosts.Buckets = delivery.Service{Env: s.Services, DB: s.DB}
 	}
 	var err error
 	if s.Front, err = server.New(c.Front, s.DB, s.Services.Registry, c.Callers); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -75,6 +76,7 @@ func (k *keyCatalog) warnings(p iam.PolicyKeys) (out []string) {
 // be given today or can no longer act, and policies with condition keys that are never set.
 func Findings(ctx context.Context, env *kit.Env, v store.View) []kit.Finding {
 	all, catalog := env.Findings(ctx, v), newKeyCatalog(env)
+	all = append(all, delivery.Findings(ctx, env, v.ReadOnly())...)
 	for p := range iam.StoredPolicies(v, "") {
 		for _, warning := range catalog.warnings(p) {
 			all = append(all, kit.Finding{Resource: p.Resource, Problem: warning})

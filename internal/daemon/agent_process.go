@@ -88,6 +88,7 @@ func startAgents(ctx context.Context, cfg *Config, log *slog.Logger, s *serverPr
 	}
 	h, err := startHosts(ctx, cfg, log, serverConn{keys: s.keys, metrics: s.metrics, signer: s.hostSigner(), fetch: s.fetcher(), upload: s.openUpload, dial: func(string) (*grpc.ClientConn, error) {
 		return grpc.NewClient("unix:"+cfg.agentSocket(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+			grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(64<<20), grpc.MaxCallSendMsgSize(64<<20)))
 	}})
 	if err == nil {

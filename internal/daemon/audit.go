@@ -12,6 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/services/logs"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/imagestore/repository"
 )
 
@@ -102,7 +104,10 @@ func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 }
 
 // putTrail writes an object of an account's trail.
-func (s *serverProcess) putTrail(ctx context.Context, bucket, name string, b []byte) error {
+func (s *serverProcess) putTrail(ctx context.Context, t *model.Trail, name string, b []byte) error {
+	if t.Grant.Is() {
+		return delivery.Service{Env: s.services, DB: s.node}.PutTrail(ctx, t, name, b)
+	}
 	at := s.cfg.Trails
 	if at == "" {
 		at = filepath.Join(s.cfg.DataDir, "trails")
@@ -114,5 +119,5 @@ func (s *serverProcess) putTrail(ctx context.Context, bucket, name string, b []b
 	if err != nil {
 		return err
 	}
-	return blobs.Put(ctx, strings.Join([]string{bucket, name}, "/"), b)
+	return blobs.Put(ctx, strings.Join([]string{t.Bucket, name}, "/"), b)
 }

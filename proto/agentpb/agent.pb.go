@@ -70,7 +70,7 @@ func (x Boot_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Boot_Want.Descriptor instead.
 func (Boot_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16, 0}
+	return file_agent_proto_rawDescGZIP(), []int{19, 0}
 }
 
 type Hardware_Nested int32
@@ -119,7 +119,7 @@ func (x Hardware_Nested) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Hardware_Nested.Descriptor instead.
 func (Hardware_Nested) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{17, 0}
+	return file_agent_proto_rawDescGZIP(), []int{20, 0}
 }
 
 // detach says that the guest is to let the interface go. It is its address's until it has,
@@ -170,7 +170,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27, 0}
+	return file_agent_proto_rawDescGZIP(), []int{30, 0}
 }
 
 type RecordSet_Policy int32
@@ -234,7 +234,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59, 0}
+	return file_agent_proto_rawDescGZIP(), []int{62, 0}
 }
 
 type NATStatus_State int32
@@ -280,7 +280,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83, 0}
+	return file_agent_proto_rawDescGZIP(), []int{86, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -328,7 +328,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85, 0}
+	return file_agent_proto_rawDescGZIP(), []int{88, 0}
 }
 
 type VolumeStatus_State int32
@@ -377,7 +377,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87, 0}
+	return file_agent_proto_rawDescGZIP(), []int{90, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -430,7 +430,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88, 0}
+	return file_agent_proto_rawDescGZIP(), []int{91, 0}
 }
 
 type Measurements struct {
@@ -607,6 +607,195 @@ func (*MeasureReply) Descriptor() ([]byte, []int) {
 	return file_agent_proto_rawDescGZIP(), []int{2}
 }
 
+type LogBatch struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	HostId        string                 `protobuf:"bytes,1,opt,name=host_id,json=hostId,proto3" json:"host_id,omitempty"`
+	Source        string                 `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`                                       // a flow log's ID, or a load balancer's ARN
+	Token         string                 `protobuf:"bytes,3,opt,name=token,proto3" json:"token,omitempty"`                                         // from the assignment; it also tells a load balancer's logs apart
+	Address       string                 `protobuf:"bytes,4,opt,name=address,proto3" json:"address,omitempty"`                                     // of a load balancer's node
+	BeganUnixNano int64                  `protobuf:"varint,5,opt,name=began_unix_nano,json=beganUnixNano,proto3" json:"began_unix_nano,omitempty"` // unique among the host's batches
+	Lines         []byte                 `protobuf:"bytes,6,opt,name=lines,proto3" json:"lines,omitempty"`                                         // each ends with a newline
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LogBatch) Reset() {
+	*x = LogBatch{}
+	mi := &file_agent_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LogBatch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LogBatch) ProtoMessage() {}
+
+func (x *LogBatch) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LogBatch.ProtoReflect.Descriptor instead.
+func (*LogBatch) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *LogBatch) GetHostId() string {
+	if x != nil {
+		return x.HostId
+	}
+	return ""
+}
+
+func (x *LogBatch) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *LogBatch) GetToken() string {
+	if x != nil {
+		return x.Token
+	}
+	return ""
+}
+
+func (x *LogBatch) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *LogBatch) GetBeganUnixNano() int64 {
+	if x != nil {
+		return x.BeganUnixNano
+	}
+	return 0
+}
+
+func (x *LogBatch) GetLines() []byte {
+	if x != nil {
+		return x.Lines
+	}
+	return nil
+}
+
+// ObjectData names a task, not an object, so a host cannot choose what it reads or writes.
+type ObjectData struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	HostId        string                 `protobuf:"bytes,1,opt,name=host_id,json=hostId,proto3" json:"host_id,omitempty"`
+	Task          string                 `protobuf:"bytes,2,opt,name=task,proto3" json:"task,omitempty"` // the ID of an import's snapshot, or of an export
+	Size          int64                  `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	Data          []byte                 `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ObjectData) Reset() {
+	*x = ObjectData{}
+	mi := &file_agent_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ObjectData) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ObjectData) ProtoMessage() {}
+
+func (x *ObjectData) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ObjectData.ProtoReflect.Descriptor instead.
+func (*ObjectData) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *ObjectData) GetHostId() string {
+	if x != nil {
+		return x.HostId
+	}
+	return ""
+}
+
+func (x *ObjectData) GetTask() string {
+	if x != nil {
+		return x.Task
+	}
+	return ""
+}
+
+func (x *ObjectData) GetSize() int64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *ObjectData) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+type Stored struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Stored) Reset() {
+	*x = Stored{}
+	mi := &file_agent_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Stored) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Stored) ProtoMessage() {}
+
+func (x *Stored) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Stored.ProtoReflect.Descriptor instead.
+func (*Stored) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{5}
+}
+
 type FromAgent struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -622,7 +811,7 @@ type FromAgent struct {
 
 func (x *FromAgent) Reset() {
 	*x = FromAgent{}
-	mi := &file_agent_proto_msgTypes[3]
+	mi := &file_agent_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -634,7 +823,7 @@ func (x *FromAgent) String() string {
 func (*FromAgent) ProtoMessage() {}
 
 func (x *FromAgent) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[3]
+	mi := &file_agent_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -647,7 +836,7 @@ func (x *FromAgent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FromAgent.ProtoReflect.Descriptor instead.
 func (*FromAgent) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{3}
+	return file_agent_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *FromAgent) GetKind() isFromAgent_Kind {
@@ -738,7 +927,7 @@ type ToAgent struct {
 
 func (x *ToAgent) Reset() {
 	*x = ToAgent{}
-	mi := &file_agent_proto_msgTypes[4]
+	mi := &file_agent_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -750,7 +939,7 @@ func (x *ToAgent) String() string {
 func (*ToAgent) ProtoMessage() {}
 
 func (x *ToAgent) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[4]
+	mi := &file_agent_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -763,7 +952,7 @@ func (x *ToAgent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToAgent.ProtoReflect.Descriptor instead.
 func (*ToAgent) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{4}
+	return file_agent_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ToAgent) GetKind() isToAgent_Kind {
@@ -879,7 +1068,7 @@ type Redirect struct {
 
 func (x *Redirect) Reset() {
 	*x = Redirect{}
-	mi := &file_agent_proto_msgTypes[5]
+	mi := &file_agent_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -891,7 +1080,7 @@ func (x *Redirect) String() string {
 func (*Redirect) ProtoMessage() {}
 
 func (x *Redirect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[5]
+	mi := &file_agent_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -904,7 +1093,7 @@ func (x *Redirect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redirect.ProtoReflect.Descriptor instead.
 func (*Redirect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{5}
+	return file_agent_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Redirect) GetAddress() string {
@@ -934,7 +1123,7 @@ type Servers struct {
 
 func (x *Servers) Reset() {
 	*x = Servers{}
-	mi := &file_agent_proto_msgTypes[6]
+	mi := &file_agent_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -946,7 +1135,7 @@ func (x *Servers) String() string {
 func (*Servers) ProtoMessage() {}
 
 func (x *Servers) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[6]
+	mi := &file_agent_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -959,7 +1148,7 @@ func (x *Servers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Servers.ProtoReflect.Descriptor instead.
 func (*Servers) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{6}
+	return file_agent_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Servers) GetServers() []*Server {
@@ -994,7 +1183,7 @@ type Server struct {
 
 func (x *Server) Reset() {
 	*x = Server{}
-	mi := &file_agent_proto_msgTypes[7]
+	mi := &file_agent_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1006,7 +1195,7 @@ func (x *Server) String() string {
 func (*Server) ProtoMessage() {}
 
 func (x *Server) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[7]
+	mi := &file_agent_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1019,7 +1208,7 @@ func (x *Server) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Server.ProtoReflect.Descriptor instead.
 func (*Server) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{7}
+	return file_agent_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Server) GetId() string {
@@ -1075,7 +1264,7 @@ type Hello struct {
 
 func (x *Hello) Reset() {
 	*x = Hello{}
-	mi := &file_agent_proto_msgTypes[8]
+	mi := &file_agent_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1087,7 +1276,7 @@ func (x *Hello) String() string {
 func (*Hello) ProtoMessage() {}
 
 func (x *Hello) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[8]
+	mi := &file_agent_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1100,7 +1289,7 @@ func (x *Hello) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hello.ProtoReflect.Descriptor instead.
 func (*Hello) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{8}
+	return file_agent_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Hello) GetHostId() string {
@@ -1277,7 +1466,7 @@ type NUMANode struct {
 
 func (x *NUMANode) Reset() {
 	*x = NUMANode{}
-	mi := &file_agent_proto_msgTypes[9]
+	mi := &file_agent_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1289,7 +1478,7 @@ func (x *NUMANode) String() string {
 func (*NUMANode) ProtoMessage() {}
 
 func (x *NUMANode) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[9]
+	mi := &file_agent_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1302,7 +1491,7 @@ func (x *NUMANode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NUMANode.ProtoReflect.Descriptor instead.
 func (*NUMANode) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{9}
+	return file_agent_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *NUMANode) GetId() int32 {
@@ -1344,7 +1533,7 @@ type Welcome struct {
 
 func (x *Welcome) Reset() {
 	*x = Welcome{}
-	mi := &file_agent_proto_msgTypes[10]
+	mi := &file_agent_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1356,7 +1545,7 @@ func (x *Welcome) String() string {
 func (*Welcome) ProtoMessage() {}
 
 func (x *Welcome) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[10]
+	mi := &file_agent_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1369,7 +1558,7 @@ func (x *Welcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Welcome.ProtoReflect.Descriptor instead.
 func (*Welcome) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{10}
+	return file_agent_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Welcome) GetServerId() string {
@@ -1406,7 +1595,7 @@ type History struct {
 
 func (x *History) Reset() {
 	*x = History{}
-	mi := &file_agent_proto_msgTypes[11]
+	mi := &file_agent_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1418,7 +1607,7 @@ func (x *History) String() string {
 func (*History) ProtoMessage() {}
 
 func (x *History) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[11]
+	mi := &file_agent_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1431,7 +1620,7 @@ func (x *History) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use History.ProtoReflect.Descriptor instead.
 func (*History) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{11}
+	return file_agent_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *History) GetCluster() string {
@@ -1466,7 +1655,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_agent_proto_msgTypes[12]
+	mi := &file_agent_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1478,7 +1667,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[12]
+	mi := &file_agent_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1491,7 +1680,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{12}
+	return file_agent_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Heartbeat) GetAppliedSeq() uint64 {
@@ -1520,7 +1709,7 @@ type Lease struct {
 
 func (x *Lease) Reset() {
 	*x = Lease{}
-	mi := &file_agent_proto_msgTypes[13]
+	mi := &file_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1532,7 +1721,7 @@ func (x *Lease) String() string {
 func (*Lease) ProtoMessage() {}
 
 func (x *Lease) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[13]
+	mi := &file_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1545,7 +1734,7 @@ func (x *Lease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lease.ProtoReflect.Descriptor instead.
 func (*Lease) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{13}
+	return file_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Lease) GetNumber() uint64 {
@@ -1581,7 +1770,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1593,7 +1782,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1606,7 +1795,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{14}
+	return file_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Update) GetComplete() bool {
@@ -1687,7 +1876,7 @@ type Item struct {
 
 func (x *Item) Reset() {
 	*x = Item{}
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1699,7 +1888,7 @@ func (x *Item) String() string {
 func (*Item) ProtoMessage() {}
 
 func (x *Item) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1712,7 +1901,7 @@ func (x *Item) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Item.ProtoReflect.Descriptor instead.
 func (*Item) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{15}
+	return file_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Item) GetKey() string {
@@ -2065,7 +2254,7 @@ type Boot struct {
 
 func (x *Boot) Reset() {
 	*x = Boot{}
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2077,7 +2266,7 @@ func (x *Boot) String() string {
 func (*Boot) ProtoMessage() {}
 
 func (x *Boot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2090,7 +2279,7 @@ func (x *Boot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boot.ProtoReflect.Descriptor instead.
 func (*Boot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16}
+	return file_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Boot) GetInstanceId() string {
@@ -2341,7 +2530,7 @@ type Hardware struct {
 
 func (x *Hardware) Reset() {
 	*x = Hardware{}
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2353,7 +2542,7 @@ func (x *Hardware) String() string {
 func (*Hardware) ProtoMessage() {}
 
 func (x *Hardware) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2366,7 +2555,7 @@ func (x *Hardware) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hardware.ProtoReflect.Descriptor instead.
 func (*Hardware) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{17}
+	return file_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Hardware) GetCores() int32 {
@@ -2431,7 +2620,7 @@ type Pinning struct {
 
 func (x *Pinning) Reset() {
 	*x = Pinning{}
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2443,7 +2632,7 @@ func (x *Pinning) String() string {
 func (*Pinning) ProtoMessage() {}
 
 func (x *Pinning) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2456,7 +2645,7 @@ func (x *Pinning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinning.ProtoReflect.Descriptor instead.
 func (*Pinning) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{18}
+	return file_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Pinning) GetNode() int32 {
@@ -2500,7 +2689,7 @@ type Peripherals struct {
 
 func (x *Peripherals) Reset() {
 	*x = Peripherals{}
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2512,7 +2701,7 @@ func (x *Peripherals) String() string {
 func (*Peripherals) ProtoMessage() {}
 
 func (x *Peripherals) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2525,7 +2714,7 @@ func (x *Peripherals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peripherals.ProtoReflect.Descriptor instead.
 func (*Peripherals) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Peripherals) GetTablet() bool {
@@ -2568,7 +2757,7 @@ type CPUModel struct {
 
 func (x *CPUModel) Reset() {
 	*x = CPUModel{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2580,7 +2769,7 @@ func (x *CPUModel) String() string {
 func (*CPUModel) ProtoMessage() {}
 
 func (x *CPUModel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2593,7 +2782,7 @@ func (x *CPUModel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CPUModel.ProtoReflect.Descriptor instead.
 func (*CPUModel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *CPUModel) GetVendor() string {
@@ -2631,7 +2820,7 @@ type Processor struct {
 
 func (x *Processor) Reset() {
 	*x = Processor{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2643,7 +2832,7 @@ func (x *Processor) String() string {
 func (*Processor) ProtoMessage() {}
 
 func (x *Processor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2656,7 +2845,7 @@ func (x *Processor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Processor.ProtoReflect.Descriptor instead.
 func (*Processor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Processor) GetVendor() string {
@@ -2706,7 +2895,7 @@ type Template struct {
 
 func (x *Template) Reset() {
 	*x = Template{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2718,7 +2907,7 @@ func (x *Template) String() string {
 func (*Template) ProtoMessage() {}
 
 func (x *Template) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2731,7 +2920,7 @@ func (x *Template) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Template.ProtoReflect.Descriptor instead.
 func (*Template) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Template) GetId() string {
@@ -2766,7 +2955,7 @@ type TemplateStatus struct {
 
 func (x *TemplateStatus) Reset() {
 	*x = TemplateStatus{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2778,7 +2967,7 @@ func (x *TemplateStatus) String() string {
 func (*TemplateStatus) ProtoMessage() {}
 
 func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2791,7 +2980,7 @@ func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
 func (*TemplateStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *TemplateStatus) GetId() string {
@@ -2822,7 +3011,7 @@ type Disk struct {
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2834,7 +3023,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2847,7 +3036,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -2897,7 +3086,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2909,7 +3098,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2922,7 +3111,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *From) GetHost() string {
@@ -2960,7 +3149,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2972,7 +3161,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2985,7 +3174,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -3049,7 +3238,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3061,7 +3250,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3074,7 +3263,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Interface) GetId() string {
@@ -3202,7 +3391,7 @@ type LAN struct {
 
 func (x *LAN) Reset() {
 	*x = LAN{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3214,7 +3403,7 @@ func (x *LAN) String() string {
 func (*LAN) ProtoMessage() {}
 
 func (x *LAN) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3227,7 +3416,7 @@ func (x *LAN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LAN.ProtoReflect.Descriptor instead.
 func (*LAN) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *LAN) GetId() string {
@@ -3270,7 +3459,7 @@ type LANStatus struct {
 
 func (x *LANStatus) Reset() {
 	*x = LANStatus{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3282,7 +3471,7 @@ func (x *LANStatus) String() string {
 func (*LANStatus) ProtoMessage() {}
 
 func (x *LANStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3295,7 +3484,7 @@ func (x *LANStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LANStatus.ProtoReflect.Descriptor instead.
 func (*LANStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *LANStatus) GetId() string {
@@ -3330,7 +3519,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3342,7 +3531,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3355,7 +3544,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -3389,7 +3578,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3401,7 +3590,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3414,7 +3603,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *NATGateway) GetId() string {
@@ -3504,7 +3693,7 @@ type ClientVPN struct {
 
 func (x *ClientVPN) Reset() {
 	*x = ClientVPN{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3516,7 +3705,7 @@ func (x *ClientVPN) String() string {
 func (*ClientVPN) ProtoMessage() {}
 
 func (x *ClientVPN) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3529,7 +3718,7 @@ func (x *ClientVPN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientVPN.ProtoReflect.Descriptor instead.
 func (*ClientVPN) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ClientVPN) GetId() string {
@@ -3683,7 +3872,7 @@ type VPNConnections struct {
 
 func (x *VPNConnections) Reset() {
 	*x = VPNConnections{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3695,7 +3884,7 @@ func (x *VPNConnections) String() string {
 func (*VPNConnections) ProtoMessage() {}
 
 func (x *VPNConnections) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3708,7 +3897,7 @@ func (x *VPNConnections) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnections.ProtoReflect.Descriptor instead.
 func (*VPNConnections) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *VPNConnections) GetInterfaceId() string {
@@ -3735,7 +3924,7 @@ type VPNConnectionList struct {
 
 func (x *VPNConnectionList) Reset() {
 	*x = VPNConnectionList{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3747,7 +3936,7 @@ func (x *VPNConnectionList) String() string {
 func (*VPNConnectionList) ProtoMessage() {}
 
 func (x *VPNConnectionList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3760,7 +3949,7 @@ func (x *VPNConnectionList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnectionList.ProtoReflect.Descriptor instead.
 func (*VPNConnectionList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *VPNConnectionList) GetConnections() []*VPNConnection {
@@ -3788,7 +3977,7 @@ type VPNConnection struct {
 
 func (x *VPNConnection) Reset() {
 	*x = VPNConnection{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3800,7 +3989,7 @@ func (x *VPNConnection) String() string {
 func (*VPNConnection) ProtoMessage() {}
 
 func (x *VPNConnection) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3813,7 +4002,7 @@ func (x *VPNConnection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnection.ProtoReflect.Descriptor instead.
 func (*VPNConnection) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *VPNConnection) GetId() string {
@@ -3893,16 +4082,17 @@ type Balancer struct {
 	Attributes    map[string]string       `protobuf:"bytes,2,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	Listeners     []*Balancer_Listener    `protobuf:"bytes,3,rep,name=listeners,proto3" json:"listeners,omitempty"`
 	Groups        []*Balancer_TargetGroup `protobuf:"bytes,4,rep,name=groups,proto3" json:"groups,omitempty"`
-	Peers         map[string]string       `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // the hosts of its other nodes: address and port of their tunnels, by id
-	PrivateIp     string                  `protobuf:"bytes,1080,opt,name=private_ip,json=privateIp,proto3" json:"private_ip,omitempty"`                                               // of this node; set if a group has keeps_client
-	DualStack     bool                    `protobuf:"varint,1020,opt,name=dual_stack,json=dualStack,proto3" json:"dual_stack,omitempty"`                                              // it also listens on IPv6; needs the feature ipv6
+	Peers         map[string]string       `protobuf:"bytes,5,rep,name=peers,proto3" json:"peers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`                             // the hosts of its other nodes: address and port of their tunnels, by id
+	PrivateIp     string                  `protobuf:"bytes,1080,opt,name=private_ip,json=privateIp,proto3" json:"private_ip,omitempty"`                                                                           // of this node; set if a group has keeps_client
+	LogTokens     map[string]string       `protobuf:"bytes,1130,rep,name=log_tokens,json=logTokens,proto3" json:"log_tokens,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // for PutLog, by the log's name, such as access_logs
+	DualStack     bool                    `protobuf:"varint,1020,opt,name=dual_stack,json=dualStack,proto3" json:"dual_stack,omitempty"`                                                                          // it also listens on IPv6; needs the feature ipv6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3914,7 +4104,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3927,7 +4117,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Balancer) GetArn() string {
@@ -3972,6 +4162,13 @@ func (x *Balancer) GetPrivateIp() string {
 	return ""
 }
 
+func (x *Balancer) GetLogTokens() map[string]string {
+	if x != nil {
+		return x.LogTokens
+	}
+	return nil
+}
+
 func (x *Balancer) GetDualStack() bool {
 	if x != nil {
 		return x.DualStack
@@ -3991,7 +4188,7 @@ type ServiceLink struct {
 
 func (x *ServiceLink) Reset() {
 	*x = ServiceLink{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4003,7 +4200,7 @@ func (x *ServiceLink) String() string {
 func (*ServiceLink) ProtoMessage() {}
 
 func (x *ServiceLink) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4016,7 +4213,7 @@ func (x *ServiceLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ServiceLink.ProtoReflect.Descriptor instead.
 func (*ServiceLink) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ServiceLink) GetNode() string {
@@ -4053,7 +4250,7 @@ type Forwarder struct {
 
 func (x *Forwarder) Reset() {
 	*x = Forwarder{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4065,7 +4262,7 @@ func (x *Forwarder) String() string {
 func (*Forwarder) ProtoMessage() {}
 
 func (x *Forwarder) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4078,7 +4275,7 @@ func (x *Forwarder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forwarder.ProtoReflect.Descriptor instead.
 func (*Forwarder) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Forwarder) GetId() string {
@@ -4122,7 +4319,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4134,7 +4331,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4147,7 +4344,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -4216,7 +4413,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4228,7 +4425,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4241,7 +4438,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -4459,7 +4656,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4471,7 +4668,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4484,7 +4681,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -4537,7 +4734,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4549,7 +4746,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4562,7 +4759,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -4716,7 +4913,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4728,7 +4925,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4741,7 +4938,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -4804,7 +5001,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4816,7 +5013,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4829,7 +5026,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Volume) GetId() string {
@@ -4990,7 +5187,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5002,7 +5199,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5015,7 +5212,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -5042,7 +5239,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5054,7 +5251,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5067,7 +5264,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -5089,7 +5286,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5101,7 +5298,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5114,7 +5311,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -5159,7 +5356,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5171,7 +5368,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5184,7 +5381,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Snapshot) GetId() string {
@@ -5271,6 +5468,7 @@ type Import struct {
 	Reach        []string               `protobuf:"bytes,401,rep,name=reach,proto3" json:"reach,omitempty"`                                   // networks in which the URL may be, besides the internet
 	Place        string                 `protobuf:"bytes,402,opt,name=place,proto3" json:"place,omitempty"`                                   // the bucket: a folder's path, or a URL such as s3://bucket?endpoint=https://host
 	Object       string                 `protobuf:"bytes,403,opt,name=object,proto3" json:"object,omitempty"`                                 // in the bucket
+	FromServer   bool                   `protobuf:"varint,1130,opt,name=from_server,json=fromServer,proto3" json:"from_server,omitempty"`     // instead of place: use ReadObject; needs the feature buckets
 	Digest       string                 `protobuf:"bytes,404,opt,name=digest,proto3" json:"digest,omitempty"`                                 // of an image that the servers have
 	Format       string                 `protobuf:"bytes,405,opt,name=format,proto3" json:"format,omitempty"`                                 // that the disk must have; empty: any
 	Bootable     bool                   `protobuf:"varint,406,opt,name=bootable,proto3" json:"bootable,omitempty"`                            // it must be a disk that something can boot from
@@ -5288,7 +5486,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5300,7 +5498,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5313,7 +5511,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Import) GetUrl() string {
@@ -5342,6 +5540,13 @@ func (x *Import) GetObject() string {
 		return x.Object
 	}
 	return ""
+}
+
+func (x *Import) GetFromServer() bool {
+	if x != nil {
+		return x.FromServer
+	}
+	return false
 }
 
 func (x *Import) GetDigest() string {
@@ -5429,7 +5634,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5441,7 +5646,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5454,7 +5659,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -5504,18 +5709,19 @@ type Export struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,400,opt,name=id,proto3" json:"id,omitempty"` // its SnapshotStatus has this id
 	Snapshot      string                 `protobuf:"bytes,401,opt,name=snapshot,proto3" json:"snapshot,omitempty"`
-	Key           []byte                 `protobuf:"bytes,402,opt,name=key,proto3" json:"key,omitempty"`       // of the snapshot's blocks
-	Digest        string                 `protobuf:"bytes,403,opt,name=digest,proto3" json:"digest,omitempty"` // of an image that the servers have; then there is no snapshot
-	Format        string                 `protobuf:"bytes,404,opt,name=format,proto3" json:"format,omitempty"` // qcow2, raw, vmdk or vhd
-	Place         string                 `protobuf:"bytes,405,opt,name=place,proto3" json:"place,omitempty"`   // the bucket, as in Import
-	Object        string                 `protobuf:"bytes,406,opt,name=object,proto3" json:"object,omitempty"` // to be made there
+	Key           []byte                 `protobuf:"bytes,402,opt,name=key,proto3" json:"key,omitempty"`                             // of the snapshot's blocks
+	Digest        string                 `protobuf:"bytes,403,opt,name=digest,proto3" json:"digest,omitempty"`                       // of an image that the servers have; then there is no snapshot
+	Format        string                 `protobuf:"bytes,404,opt,name=format,proto3" json:"format,omitempty"`                       // qcow2, raw, vmdk or vhd
+	Place         string                 `protobuf:"bytes,405,opt,name=place,proto3" json:"place,omitempty"`                         // the bucket, as in Import
+	Object        string                 `protobuf:"bytes,406,opt,name=object,proto3" json:"object,omitempty"`                       // to be made there
+	ToServer      bool                   `protobuf:"varint,1130,opt,name=to_server,json=toServer,proto3" json:"to_server,omitempty"` // instead of place: use WriteObject; needs the feature buckets
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5527,7 +5733,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5540,7 +5746,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Export) GetId() string {
@@ -5592,6 +5798,13 @@ func (x *Export) GetObject() string {
 	return ""
 }
 
+func (x *Export) GetToServer() bool {
+	if x != nil {
+		return x.ToServer
+	}
+	return false
+}
+
 // Upload says what was put of a snapshot by PutBlock.
 type Upload struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5604,7 +5817,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5616,7 +5829,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5629,7 +5842,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -5667,7 +5880,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5679,7 +5892,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5692,7 +5905,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Line) GetId() string {
@@ -5754,7 +5967,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5766,7 +5979,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5779,7 +5992,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *VPC) GetId() string {
@@ -5919,7 +6132,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5931,7 +6144,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5944,7 +6157,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ACL) GetId() string {
@@ -5982,7 +6195,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5994,7 +6207,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6007,7 +6220,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -6065,7 +6278,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6077,7 +6290,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6090,7 +6303,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Peering) GetId() string {
@@ -6140,7 +6353,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6152,7 +6365,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6165,7 +6378,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *HostedZone) GetId() string {
@@ -6213,7 +6426,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6225,7 +6438,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6238,7 +6451,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -6350,7 +6563,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6362,7 +6575,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6375,7 +6588,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *PrefixList) GetId() string {
@@ -6418,7 +6631,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6430,7 +6643,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6443,7 +6656,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Name) GetHost() string {
@@ -6512,15 +6725,16 @@ type FlowLog struct {
 	Traffic       string                 `protobuf:"bytes,4,opt,name=traffic,proto3" json:"traffic,omitempty"`   // ACCEPT, REJECT or ALL
 	Format        string                 `protobuf:"bytes,5,opt,name=format,proto3" json:"format,omitempty"`     // EC2's; empty is the default
 	IntervalS     int32                  `protobuf:"varint,6,opt,name=interval_s,json=intervalS,proto3" json:"interval_s,omitempty"`
-	Header        bool                   `protobuf:"varint,7,opt,name=header,proto3" json:"header,omitempty"`                  // files begin with the names of the fields
-	ToGroup       bool                   `protobuf:"varint,8,opt,name=to_group,json=toGroup,proto3" json:"to_group,omitempty"` // records go to the servers too, for a log group
+	Header        bool                   `protobuf:"varint,7,opt,name=header,proto3" json:"header,omitempty"`                       // files begin with the names of the fields
+	ToGroup       bool                   `protobuf:"varint,8,opt,name=to_group,json=toGroup,proto3" json:"to_group,omitempty"`      // records go to the servers too, for a log group
+	LogToken      string                 `protobuf:"bytes,1130,opt,name=log_token,json=logToken,proto3" json:"log_token,omitempty"` // records also go to a bucket: see PutLog
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6532,7 +6746,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6545,7 +6759,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *FlowLog) GetId() string {
@@ -6604,6 +6818,13 @@ func (x *FlowLog) GetToGroup() bool {
 	return false
 }
 
+func (x *FlowLog) GetLogToken() string {
+	if x != nil {
+		return x.LogToken
+	}
+	return ""
+}
+
 // Mirror has the mirror sessions of an interface on this host. Only hosts with the feature "traffic-mirroring" get it.
 type Mirror struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6615,7 +6836,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6627,7 +6848,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6640,7 +6861,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -6672,7 +6893,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6684,7 +6905,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6697,7 +6918,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -6746,7 +6967,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6758,7 +6979,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6771,7 +6992,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -6810,7 +7031,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6822,7 +7043,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6835,7 +7056,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -6894,7 +7115,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6906,7 +7127,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6919,7 +7140,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -6974,7 +7195,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6986,7 +7207,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6999,7 +7220,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Subnet) GetId() string {
@@ -7075,7 +7296,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7087,7 +7308,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7100,7 +7321,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Route) GetDestination() string {
@@ -7129,7 +7350,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7141,7 +7362,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7154,7 +7375,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -7182,7 +7403,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7194,7 +7415,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7207,7 +7428,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Remote) GetId() string {
@@ -7296,7 +7517,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7308,7 +7529,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7321,7 +7542,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Group) GetId() string {
@@ -7391,7 +7612,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7403,7 +7624,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7416,7 +7637,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Neighbour) GetId() string {
@@ -7484,7 +7705,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7496,7 +7717,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7509,7 +7730,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Rule) GetId() string {
@@ -7585,7 +7806,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7597,7 +7818,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7610,7 +7831,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -7679,7 +7900,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7691,7 +7912,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7704,7 +7925,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -7727,7 +7948,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7739,7 +7960,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7752,7 +7973,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -7808,7 +8029,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7820,7 +8041,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7833,7 +8054,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -7949,7 +8170,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7961,7 +8182,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7974,7 +8195,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -8031,7 +8252,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8043,7 +8264,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8056,7 +8277,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -8121,7 +8342,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8133,7 +8354,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8146,7 +8367,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -8281,7 +8502,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8293,7 +8514,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8306,7 +8527,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -8342,7 +8563,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8354,7 +8575,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8367,7 +8588,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *NATStatus) GetId() string {
@@ -8411,7 +8632,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8423,7 +8644,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8436,7 +8657,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -8562,7 +8783,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8574,7 +8795,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8587,7 +8808,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -8615,7 +8836,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8627,7 +8848,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8640,7 +8861,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Step) GetName() string {
@@ -8680,7 +8901,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8692,7 +8913,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8705,7 +8926,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -8788,7 +9009,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8800,7 +9021,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8813,7 +9034,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -8957,7 +9178,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8969,7 +9190,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8982,7 +9203,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Command) GetId() uint64 {
@@ -9358,7 +9579,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9370,7 +9591,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9383,7 +9604,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -9402,7 +9623,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9414,7 +9635,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9427,7 +9648,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -9441,7 +9662,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9453,7 +9674,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9466,7 +9687,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -9489,7 +9710,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9501,7 +9722,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9514,7 +9735,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -9555,7 +9776,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9567,7 +9788,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9580,7 +9801,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -9608,7 +9829,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9620,7 +9841,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9633,7 +9854,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -9688,7 +9909,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9700,7 +9921,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9713,7 +9934,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -9753,7 +9974,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9765,7 +9986,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9778,7 +9999,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -9950,7 +10171,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9962,7 +10183,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9975,7 +10196,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -10045,7 +10266,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10057,7 +10278,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10070,7 +10291,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -10091,7 +10312,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10103,7 +10324,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10116,7 +10337,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -10139,7 +10360,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10151,7 +10372,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10164,7 +10385,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *KeepState) GetName() string {
@@ -10209,7 +10430,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10221,7 +10442,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10234,7 +10455,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -10281,7 +10502,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10293,7 +10514,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10306,7 +10527,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -10362,7 +10583,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10374,7 +10595,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10387,7 +10608,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -10423,7 +10644,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10435,7 +10656,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10448,7 +10669,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -10485,7 +10706,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10497,7 +10718,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10510,7 +10731,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -10552,7 +10773,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10564,7 +10785,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10577,7 +10798,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -10604,7 +10825,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10616,7 +10837,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10629,7 +10850,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -10656,7 +10877,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10668,7 +10889,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10681,7 +10902,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -10709,7 +10930,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10721,7 +10942,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10734,7 +10955,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -10764,7 +10985,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10776,7 +10997,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10789,7 +11010,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -10829,7 +11050,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10841,7 +11062,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10854,7 +11075,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -10881,7 +11102,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10893,7 +11114,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10906,7 +11127,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -10980,7 +11201,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10992,7 +11213,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11005,7 +11226,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -11063,7 +11284,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11075,7 +11296,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11088,7 +11309,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -11130,7 +11351,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11142,7 +11363,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11155,7 +11376,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Watch) GetName() string {
@@ -11218,7 +11439,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11230,7 +11451,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11243,7 +11464,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *EndWatch) GetName() string {
@@ -11276,7 +11497,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11288,7 +11509,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11301,7 +11522,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -11366,7 +11587,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11378,7 +11599,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11391,7 +11612,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Sighting) GetLink() string {
@@ -11434,7 +11655,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11446,7 +11667,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11459,7 +11680,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -11503,7 +11724,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11515,7 +11736,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11528,7 +11749,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -11580,7 +11801,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11592,7 +11813,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11605,7 +11826,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -11644,7 +11865,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11656,7 +11877,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11669,7 +11890,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 type TrustReply struct {
@@ -11681,7 +11902,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11693,7 +11914,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11706,7 +11927,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -11727,7 +11948,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11739,7 +11960,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11752,7 +11973,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -11784,7 +12005,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11796,7 +12017,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11809,7 +12030,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -11865,7 +12086,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11877,7 +12098,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11890,7 +12111,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -11920,7 +12141,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11932,7 +12153,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11945,7 +12166,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -11979,7 +12200,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11991,7 +12212,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12004,7 +12225,7 @@ func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NUMANode_HugePages.ProtoReflect.Descriptor instead.
 func (*NUMANode_HugePages) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{9, 0}
+	return file_agent_proto_rawDescGZIP(), []int{12, 0}
 }
 
 func (x *NUMANode_HugePages) GetSizeKib() int64 {
@@ -12040,7 +12261,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12052,7 +12273,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12065,7 +12286,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 2}
+	return file_agent_proto_rawDescGZIP(), []int{39, 3}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -12162,7 +12383,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12174,7 +12395,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12187,7 +12408,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 3}
+	return file_agent_proto_rawDescGZIP(), []int{39, 4}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -12263,7 +12484,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12275,7 +12496,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12288,7 +12509,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 4}
+	return file_agent_proto_rawDescGZIP(), []int{39, 5}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -12317,7 +12538,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12329,7 +12550,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12342,7 +12563,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 5}
+	return file_agent_proto_rawDescGZIP(), []int{39, 6}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -12383,7 +12604,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12395,7 +12616,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[137]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12408,7 +12629,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 6}
+	return file_agent_proto_rawDescGZIP(), []int{39, 7}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -12440,7 +12661,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12452,7 +12673,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12465,7 +12686,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 7}
+	return file_agent_proto_rawDescGZIP(), []int{39, 8}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -12533,7 +12754,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12545,7 +12766,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12558,7 +12779,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 8}
+	return file_agent_proto_rawDescGZIP(), []int{39, 9}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -12631,7 +12852,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12643,7 +12864,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12656,7 +12877,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36, 9}
+	return file_agent_proto_rawDescGZIP(), []int{39, 10}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -12712,7 +12933,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12724,7 +12945,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12737,7 +12958,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 1}
+	return file_agent_proto_rawDescGZIP(), []int{42, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -12775,7 +12996,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12787,7 +13008,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12800,7 +13021,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 0}
+	return file_agent_proto_rawDescGZIP(), []int{66, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -12860,7 +13081,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12872,7 +13093,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12885,7 +13106,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 1}
+	return file_agent_proto_rawDescGZIP(), []int{66, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -12947,7 +13168,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12959,7 +13180,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12972,7 +13193,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63, 2}
+	return file_agent_proto_rawDescGZIP(), []int{66, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -13001,7 +13222,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13013,7 +13234,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13026,7 +13247,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64, 0}
+	return file_agent_proto_rawDescGZIP(), []int{67, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -13068,7 +13289,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13080,7 +13301,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[151]
+	mi := &file_agent_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13093,7 +13314,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 0}
+	return file_agent_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -13130,7 +13351,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13142,7 +13363,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[152]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13155,7 +13376,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 1}
+	return file_agent_proto_rawDescGZIP(), []int{96, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -13197,7 +13418,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13209,7 +13430,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13222,7 +13443,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 0}
+	return file_agent_proto_rawDescGZIP(), []int{100, 0}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -13249,7 +13470,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13261,7 +13482,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13274,7 +13495,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 1}
+	return file_agent_proto_rawDescGZIP(), []int{100, 1}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -13294,7 +13515,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13306,7 +13527,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13319,7 +13540,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 2}
+	return file_agent_proto_rawDescGZIP(), []int{100, 2}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -13346,7 +13567,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13358,7 +13579,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13371,7 +13592,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 3}
+	return file_agent_proto_rawDescGZIP(), []int{100, 3}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -13402,7 +13623,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13414,7 +13635,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13427,7 +13648,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 4}
+	return file_agent_proto_rawDescGZIP(), []int{100, 4}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -13478,7 +13699,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13490,7 +13711,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13503,7 +13724,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 5}
+	return file_agent_proto_rawDescGZIP(), []int{100, 5}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -13547,7 +13768,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13559,7 +13780,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13572,7 +13793,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 6}
+	return file_agent_proto_rawDescGZIP(), []int{100, 6}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -13621,7 +13842,21 @@ const file_agent_proto_rawDesc = "" +
 	"\vValuesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"\x0e\n" +
-	"\fMeasureReply\"\xda\x01\n" +
+	"\fMeasureReply\"\xa9\x01\n" +
+	"\bLogBatch\x12\x17\n" +
+	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x16\n" +
+	"\x06source\x18\x02 \x01(\tR\x06source\x12\x14\n" +
+	"\x05token\x18\x03 \x01(\tR\x05token\x12\x18\n" +
+	"\aaddress\x18\x04 \x01(\tR\aaddress\x12&\n" +
+	"\x0fbegan_unix_nano\x18\x05 \x01(\x03R\rbeganUnixNano\x12\x14\n" +
+	"\x05lines\x18\x06 \x01(\fR\x05lines\"a\n" +
+	"\n" +
+	"ObjectData\x12\x17\n" +
+	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x12\n" +
+	"\x04task\x18\x02 \x01(\tR\x04task\x12\x12\n" +
+	"\x04size\x18\x03 \x01(\x03R\x04size\x12\x12\n" +
+	"\x04data\x18\x04 \x01(\fR\x04data\"\b\n" +
+	"\x06Stored\"\xda\x01\n" +
 	"\tFromAgent\x12,\n" +
 	"\x05hello\x18\x01 \x01(\v2\x14.mica.agent.v1.HelloH\x00R\x05hello\x128\n" +
 	"\theartbeat\x18\x02 \x01(\v2\x18.mica.agent.v1.HeartbeatH\x00R\theartbeat\x12/\n" +
@@ -13939,7 +14174,7 @@ const file_agent_proto_rawDesc = "" +
 	"\ringress_bytes\x18\b \x01(\x03R\fingressBytes\x12!\n" +
 	"\fegress_bytes\x18\t \x01(\x03R\vegressBytes\x12 \n" +
 	"\vterminating\x18\n" +
-	" \x01(\bR\vterminating\"\xb7\x12\n" +
+	" \x01(\bR\vterminating\"\xbd\x13\n" +
 	"\bBalancer\x12\x10\n" +
 	"\x03arn\x18\x01 \x01(\tR\x03arn\x12G\n" +
 	"\n" +
@@ -13949,7 +14184,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x06groups\x18\x04 \x03(\v2#.mica.agent.v1.Balancer.TargetGroupR\x06groups\x128\n" +
 	"\x05peers\x18\x05 \x03(\v2\".mica.agent.v1.Balancer.PeersEntryR\x05peers\x12\x1e\n" +
 	"\n" +
-	"private_ip\x18\xb8\b \x01(\tR\tprivateIp\x12\x1e\n" +
+	"private_ip\x18\xb8\b \x01(\tR\tprivateIp\x12F\n" +
+	"\n" +
+	"log_tokens\x18\xea\b \x03(\v2&.mica.agent.v1.Balancer.LogTokensEntryR\tlogTokens\x12\x1e\n" +
 	"\n" +
 	"dual_stack\x18\xfc\a \x01(\bR\tdualStack\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
@@ -13957,6 +14194,9 @@ const file_agent_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a8\n" +
 	"\n" +
 	"PeersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
+	"\x0eLogTokensEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a\xe4\x03\n" +
 	"\bListener\x12\x1a\n" +
@@ -14178,12 +14418,14 @@ const file_agent_proto_rawDesc = "" +
 	"\brebooted\x18\xa6\x02 \x01(\bR\brebooted\x12.\n" +
 	"\x06upload\x18\xd4\x02 \x01(\v2\x15.mica.agent.v1.UploadR\x06upload\x12*\n" +
 	"\x10report_variables\x18\xaa\x06 \x01(\bR\x0freportVariables\x12.\n" +
-	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\xf4\x02\n" +
+	"\x06import\x18\x90\x03 \x01(\v2\x15.mica.agent.v1.ImportR\x06import\"\x96\x03\n" +
 	"\x06Import\x12\x11\n" +
 	"\x03url\x18\x90\x03 \x01(\tR\x03url\x12\x15\n" +
 	"\x05reach\x18\x91\x03 \x03(\tR\x05reach\x12\x15\n" +
 	"\x05place\x18\x92\x03 \x01(\tR\x05place\x12\x17\n" +
-	"\x06object\x18\x93\x03 \x01(\tR\x06object\x12\x17\n" +
+	"\x06object\x18\x93\x03 \x01(\tR\x06object\x12 \n" +
+	"\vfrom_server\x18\xea\b \x01(\bR\n" +
+	"fromServer\x12\x17\n" +
 	"\x06digest\x18\x94\x03 \x01(\tR\x06digest\x12\x17\n" +
 	"\x06format\x18\x95\x03 \x01(\tR\x06format\x12\x1b\n" +
 	"\bbootable\x18\x96\x03 \x01(\bR\bbootable\x12\x17\n" +
@@ -14201,7 +14443,7 @@ const file_agent_proto_rawDesc = "" +
 	"secureBoot\x12\x11\n" +
 	"\x03tpm\x18\xb7\x06 \x01(\bR\x03tpm\x12\x17\n" +
 	"\x06virtio\x18\xb8\x06 \x01(\bR\x06virtio\x12\x17\n" +
-	"\x06source\x18\xb9\x06 \x01(\tR\x06source\"\xab\x01\n" +
+	"\x06source\x18\xb9\x06 \x01(\tR\x06source\"\xc9\x01\n" +
 	"\x06Export\x12\x0f\n" +
 	"\x02id\x18\x90\x03 \x01(\tR\x02id\x12\x1b\n" +
 	"\bsnapshot\x18\x91\x03 \x01(\tR\bsnapshot\x12\x11\n" +
@@ -14209,7 +14451,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x06digest\x18\x93\x03 \x01(\tR\x06digest\x12\x17\n" +
 	"\x06format\x18\x94\x03 \x01(\tR\x06format\x12\x15\n" +
 	"\x05place\x18\x95\x03 \x01(\tR\x05place\x12\x17\n" +
-	"\x06object\x18\x96\x03 \x01(\tR\x06object\"Z\n" +
+	"\x06object\x18\x96\x03 \x01(\tR\x06object\x12\x1c\n" +
+	"\tto_server\x18\xea\b \x01(\bR\btoServer\"Z\n" +
 	"\x06Upload\x12\x1a\n" +
 	"\bsize_gib\x18\xd4\x02 \x01(\x03R\asizeGib\x12\x17\n" +
 	"\x06blocks\x18\xd5\x02 \x01(\x03R\x06blocks\x12\x1b\n" +
@@ -14307,7 +14550,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x10affinity_percent\x18\xd8\x04 \x01(\x05R\x0faffinityPercent\x12*\n" +
 	"\x10affinity_subnets\x18\xd9\x04 \x03(\tR\x0faffinitySubnets\x12\x13\n" +
 	"\x04ipv6\x18\xe8\a \x03(\tR\x04ipv6\x12$\n" +
-	"\ripv6_resource\x18\xe9\a \x01(\tR\fipv6Resource\"\xd1\x01\n" +
+	"\ripv6_resource\x18\xe9\a \x01(\tR\fipv6Resource\"\xef\x01\n" +
 	"\aFlowLog\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1a\n" +
 	"\bresource\x18\x02 \x01(\tR\bresource\x12\x16\n" +
@@ -14317,7 +14560,8 @@ const file_agent_proto_rawDesc = "" +
 	"\n" +
 	"interval_s\x18\x06 \x01(\x05R\tintervalS\x12\x16\n" +
 	"\x06header\x18\a \x01(\bR\x06header\x12\x19\n" +
-	"\bto_group\x18\b \x01(\bR\atoGroup\"\xd5\x04\n" +
+	"\bto_group\x18\b \x01(\bR\atoGroup\x12\x1c\n" +
+	"\tlog_token\x18\xea\b \x01(\tR\blogToken\"\xd5\x04\n" +
 	"\x06Mirror\x12!\n" +
 	"\finterface_id\x18\x01 \x01(\tR\vinterfaceId\x129\n" +
 	"\bsessions\x18\x02 \x03(\v2\x1d.mica.agent.v1.Mirror.SessionR\bsessions\x1a\xa6\x01\n" +
@@ -14866,7 +15110,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a:\n" +
 	"\fStaplesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x012\xa2\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x012\xe5\x05\n" +
 	"\aControl\x12?\n" +
 	"\aSession\x12\x18.mica.agent.v1.FromAgent\x1a\x16.mica.agent.v1.ToAgent(\x010\x01\x128\n" +
 	"\x06Tunnel\x12\x14.mica.agent.v1.Chunk\x1a\x14.mica.agent.v1.Chunk(\x010\x01\x12P\n" +
@@ -14875,7 +15119,11 @@ const file_agent_proto_rawDesc = "" +
 	"\x05Trust\x12\x1b.mica.agent.v1.TrustRequest\x1a\x19.mica.agent.v1.TrustReply\x128\n" +
 	"\x03Key\x12\x19.mica.agent.v1.KeyRequest\x1a\x16.mica.agent.v1.DataKey\x12Q\n" +
 	"\vConnectKeys\x12!.mica.agent.v1.ConnectKeysRequest\x1a\x1f.mica.agent.v1.ConnectKeysReply\x12C\n" +
-	"\aMeasure\x12\x1b.mica.agent.v1.Measurements\x1a\x1b.mica.agent.v1.MeasureReplyB)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
+	"\aMeasure\x12\x1b.mica.agent.v1.Measurements\x1a\x1b.mica.agent.v1.MeasureReply\x128\n" +
+	"\x06PutLog\x12\x17.mica.agent.v1.LogBatch\x1a\x15.mica.agent.v1.Stored\x12D\n" +
+	"\n" +
+	"ReadObject\x12\x19.mica.agent.v1.ObjectData\x1a\x19.mica.agent.v1.ObjectData0\x01\x12A\n" +
+	"\vWriteObject\x12\x19.mica.agent.v1.ObjectData\x1a\x15.mica.agent.v1.Stored(\x01B)Z'github.com/micacloud/mica/proto/agentpbb\x06proto3"
 
 var (
 	file_agent_proto_rawDescOnce sync.Once
@@ -14890,7 +15138,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 163)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 167)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -14903,360 +15151,371 @@ var file_agent_proto_goTypes = []any{
 	(*Measurements)(nil),              // 8: mica.agent.v1.Measurements
 	(*Measurement)(nil),               // 9: mica.agent.v1.Measurement
 	(*MeasureReply)(nil),              // 10: mica.agent.v1.MeasureReply
-	(*FromAgent)(nil),                 // 11: mica.agent.v1.FromAgent
-	(*ToAgent)(nil),                   // 12: mica.agent.v1.ToAgent
-	(*Redirect)(nil),                  // 13: mica.agent.v1.Redirect
-	(*Servers)(nil),                   // 14: mica.agent.v1.Servers
-	(*Server)(nil),                    // 15: mica.agent.v1.Server
-	(*Hello)(nil),                     // 16: mica.agent.v1.Hello
-	(*NUMANode)(nil),                  // 17: mica.agent.v1.NUMANode
-	(*Welcome)(nil),                   // 18: mica.agent.v1.Welcome
-	(*History)(nil),                   // 19: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 20: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 21: mica.agent.v1.Lease
-	(*Update)(nil),                    // 22: mica.agent.v1.Update
-	(*Item)(nil),                      // 23: mica.agent.v1.Item
-	(*Boot)(nil),                      // 24: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 25: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 26: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 27: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 28: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 29: mica.agent.v1.Processor
-	(*Template)(nil),                  // 30: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 31: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 32: mica.agent.v1.Disk
-	(*From)(nil),                      // 33: mica.agent.v1.From
-	(*To)(nil),                        // 34: mica.agent.v1.To
-	(*Interface)(nil),                 // 35: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 36: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 37: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 38: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 39: mica.agent.v1.NATGateway
-	(*ClientVPN)(nil),                 // 40: mica.agent.v1.ClientVPN
-	(*VPNConnections)(nil),            // 41: mica.agent.v1.VPNConnections
-	(*VPNConnectionList)(nil),         // 42: mica.agent.v1.VPNConnectionList
-	(*VPNConnection)(nil),             // 43: mica.agent.v1.VPNConnection
-	(*Balancer)(nil),                  // 44: mica.agent.v1.Balancer
-	(*ServiceLink)(nil),               // 45: mica.agent.v1.ServiceLink
-	(*Forwarder)(nil),                 // 46: mica.agent.v1.Forwarder
-	(*NodeStatus)(nil),                // 47: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 48: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 49: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 50: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 51: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 52: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 53: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 54: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 55: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 56: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 57: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 58: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 59: mica.agent.v1.Export
-	(*Upload)(nil),                    // 60: mica.agent.v1.Upload
-	(*Line)(nil),                      // 61: mica.agent.v1.Line
-	(*VPC)(nil),                       // 62: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 63: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 64: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 65: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 66: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 67: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 68: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 69: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 70: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 71: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 72: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 73: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 74: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 75: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 76: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 77: mica.agent.v1.Route
-	(*Members)(nil),                   // 78: mica.agent.v1.Members
-	(*Remote)(nil),                    // 79: mica.agent.v1.Remote
-	(*Group)(nil),                     // 80: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 81: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 82: mica.agent.v1.Rule
-	(*Report)(nil),                    // 83: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 84: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 85: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 86: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 87: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 88: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 89: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 90: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 91: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 92: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 93: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 94: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 95: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 96: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 97: mica.agent.v1.Command
-	(*Screenshot)(nil),                // 98: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 99: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 100: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 101: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 102: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 103: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 104: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 105: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 106: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 107: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 108: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 109: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 110: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 111: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 112: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 113: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 114: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 115: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 116: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 117: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 118: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 119: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 120: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 121: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 122: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 123: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 124: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 125: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 126: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 127: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 128: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 129: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 130: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 131: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 132: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 133: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 134: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 135: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 136: mica.agent.v1.ConnectKeysReply
-	nil,                               // 137: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 138: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 139: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 140: mica.agent.v1.Balancer.PeersEntry
-	(*Balancer_Listener)(nil),         // 141: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 142: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 143: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 144: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 145: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 146: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 147: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 148: mica.agent.v1.Balancer.Target
-	nil,                               // 149: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 150: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 151: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 152: mica.agent.v1.NodeStatus.Health
-	nil,                               // 153: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 154: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 155: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 156: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 157: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 158: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 159: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 160: mica.agent.v1.HostLoad.Guest
-	nil,                               // 161: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 162: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 163: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 164: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 165: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 166: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 167: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 168: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 169: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 170: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*LogBatch)(nil),                  // 11: mica.agent.v1.LogBatch
+	(*ObjectData)(nil),                // 12: mica.agent.v1.ObjectData
+	(*Stored)(nil),                    // 13: mica.agent.v1.Stored
+	(*FromAgent)(nil),                 // 14: mica.agent.v1.FromAgent
+	(*ToAgent)(nil),                   // 15: mica.agent.v1.ToAgent
+	(*Redirect)(nil),                  // 16: mica.agent.v1.Redirect
+	(*Servers)(nil),                   // 17: mica.agent.v1.Servers
+	(*Server)(nil),                    // 18: mica.agent.v1.Server
+	(*Hello)(nil),                     // 19: mica.agent.v1.Hello
+	(*NUMANode)(nil),                  // 20: mica.agent.v1.NUMANode
+	(*Welcome)(nil),                   // 21: mica.agent.v1.Welcome
+	(*History)(nil),                   // 22: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 23: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 24: mica.agent.v1.Lease
+	(*Update)(nil),                    // 25: mica.agent.v1.Update
+	(*Item)(nil),                      // 26: mica.agent.v1.Item
+	(*Boot)(nil),                      // 27: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 28: mica.agent.v1.Hardware
+	(*Pinning)(nil),                   // 29: mica.agent.v1.Pinning
+	(*Peripherals)(nil),               // 30: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),                  // 31: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 32: mica.agent.v1.Processor
+	(*Template)(nil),                  // 33: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 34: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 35: mica.agent.v1.Disk
+	(*From)(nil),                      // 36: mica.agent.v1.From
+	(*To)(nil),                        // 37: mica.agent.v1.To
+	(*Interface)(nil),                 // 38: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 39: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 40: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 41: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 42: mica.agent.v1.NATGateway
+	(*ClientVPN)(nil),                 // 43: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),            // 44: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),         // 45: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),             // 46: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),                  // 47: mica.agent.v1.Balancer
+	(*ServiceLink)(nil),               // 48: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),                 // 49: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),                // 50: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 51: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 52: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 53: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 54: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 55: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 56: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 57: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 58: mica.agent.v1.VolumeFrom
+	(*Snapshot)(nil),                  // 59: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 60: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 61: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 62: mica.agent.v1.Export
+	(*Upload)(nil),                    // 63: mica.agent.v1.Upload
+	(*Line)(nil),                      // 64: mica.agent.v1.Line
+	(*VPC)(nil),                       // 65: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 66: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 67: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 68: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 69: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 70: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 71: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 72: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 73: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 74: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 75: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 76: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 77: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 78: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 79: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 80: mica.agent.v1.Route
+	(*Members)(nil),                   // 81: mica.agent.v1.Members
+	(*Remote)(nil),                    // 82: mica.agent.v1.Remote
+	(*Group)(nil),                     // 83: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 84: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 85: mica.agent.v1.Rule
+	(*Report)(nil),                    // 86: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 87: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 88: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 89: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 90: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 91: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 92: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 93: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 94: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 95: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 96: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 97: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 98: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 99: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 100: mica.agent.v1.Command
+	(*Screenshot)(nil),                // 101: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 102: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 103: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 104: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 105: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 106: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 107: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 108: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 109: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 110: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 111: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 112: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 113: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 114: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 115: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 116: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 117: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 118: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 119: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 120: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 121: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 122: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 123: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 124: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 125: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 126: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 127: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 128: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 129: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 130: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 131: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 132: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 133: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 134: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 135: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 136: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 137: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 138: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 139: mica.agent.v1.ConnectKeysReply
+	nil,                               // 140: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 141: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 142: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 143: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 144: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 145: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 146: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 147: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 148: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 149: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 150: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 151: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 152: mica.agent.v1.Balancer.Target
+	nil,                               // 153: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 154: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 155: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 156: mica.agent.v1.NodeStatus.Health
+	nil,                               // 157: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 158: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 159: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 160: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 161: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 162: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 163: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 164: mica.agent.v1.HostLoad.Guest
+	nil,                               // 165: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Inspect)(nil),    // 166: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 167: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 168: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 169: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 170: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 171: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 172: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 173: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 174: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	137, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
-	16,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	20,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	83,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	128, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	18,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	22,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	97,  // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	21,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	13,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	14,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	15,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	15,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	17,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	138, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	19,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	23,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	19,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	24,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	52,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	62,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	80,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	79,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	39,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	70,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	68,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	78,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	72,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	71,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	36,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	81,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	67,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	56,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	61,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	59,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	30,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	140, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	19,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
+	23,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	86,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	131, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	21,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	25,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	100, // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	24,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	16,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	17,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	18,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	18,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	20,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	141, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	22,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	26,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	22,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	27,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	55,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	65,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	83,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	82,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	42,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	73,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	71,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	81,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	75,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	74,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	39,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	84,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	70,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	59,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	64,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	62,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	33,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	26,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	35,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	48,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	33,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	34,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	32,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	90,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	25,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	29,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	38,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	51,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	36,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	37,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	35,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	93,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	28,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	28,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	27,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	24,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	52,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	31,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	30,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	27,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	55,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
 	2,   // 51: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	38,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	41,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
 	2,   // 53: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	36,  // 54: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	35,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	44,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	40,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	45,  // 58: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	43,  // 59: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	139, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	141, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	146, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	140, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	151, // 64: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	153, // 65: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	50,  // 66: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	49,  // 67: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	154, // 68: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	51,  // 69: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	55,  // 70: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	55,  // 71: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	60,  // 72: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	57,  // 73: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	76,  // 74: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	69,  // 75: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	63,  // 76: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	65,  // 77: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	46,  // 78: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	75,  // 79: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	66,  // 80: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	76,  // 81: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	64,  // 82: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	64,  // 83: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 84: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	155, // 85: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	158, // 86: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	73,  // 87: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	77,  // 88: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	77,  // 89: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	82,  // 90: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	82,  // 91: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	69,  // 92: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	92,  // 93: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	95,  // 94: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	91,  // 95: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	47,  // 96: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	96,  // 97: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	31,  // 98: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	84,  // 99: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	86,  // 100: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	85,  // 101: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	24,  // 102: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	52,  // 103: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	52,  // 104: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	29,  // 105: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	74,  // 106: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	37,  // 107: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	87,  // 108: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	89,  // 109: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	88,  // 110: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 111: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	94,  // 112: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	93,  // 113: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 114: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 115: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 116: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	58,  // 117: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	116, // 118: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	117, // 119: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	120, // 120: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	121, // 121: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	124, // 122: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	125, // 123: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	115, // 124: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	111, // 125: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	113, // 126: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	114, // 127: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	108, // 128: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	109, // 129: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	110, // 130: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	118, // 131: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	102, // 132: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	119, // 133: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	41,  // 134: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	98,  // 135: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	99,  // 136: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	100, // 137: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	103, // 138: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	105, // 139: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	107, // 140: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	159, // 141: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	160, // 142: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	161, // 143: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	162, // 144: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	163, // 145: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	164, // 146: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	165, // 147: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	166, // 148: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	167, // 149: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	168, // 150: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	123, // 151: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	127, // 152: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	123, // 153: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	130, // 154: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	169, // 155: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	170, // 156: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	142, // 157: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	149, // 158: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	144, // 159: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	145, // 160: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	143, // 161: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	143, // 162: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	150, // 163: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	147, // 164: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	148, // 165: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	152, // 166: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	156, // 167: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	157, // 168: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	157, // 169: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	73,  // 170: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 171: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	129, // 172: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	133, // 173: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	129, // 174: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	131, // 175: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	53,  // 176: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	135, // 177: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 178: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 179: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	129, // 180: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	134, // 181: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	129, // 182: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	132, // 183: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	54,  // 184: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	136, // 185: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 186: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	179, // [179:187] is the sub-list for method output_type
-	171, // [171:179] is the sub-list for method input_type
-	171, // [171:171] is the sub-list for extension type_name
-	171, // [171:171] is the sub-list for extension extendee
-	0,   // [0:171] is the sub-list for field type_name
+	39,  // 54: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	38,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	47,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	43,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	48,  // 58: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	46,  // 59: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	142, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	145, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	150, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	143, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	144, // 64: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	155, // 65: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	157, // 66: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	53,  // 67: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	52,  // 68: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	158, // 69: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	54,  // 70: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	58,  // 71: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	58,  // 72: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	63,  // 73: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	60,  // 74: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	79,  // 75: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	72,  // 76: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	66,  // 77: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	68,  // 78: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	49,  // 79: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	78,  // 80: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	69,  // 81: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	79,  // 82: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	67,  // 83: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	67,  // 84: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 85: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	159, // 86: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	162, // 87: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	76,  // 88: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	80,  // 89: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	80,  // 90: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	85,  // 91: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	85,  // 92: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	72,  // 93: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	95,  // 94: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	98,  // 95: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	94,  // 96: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	50,  // 97: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	99,  // 98: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	34,  // 99: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	87,  // 100: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	89,  // 101: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	88,  // 102: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	27,  // 103: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	55,  // 104: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	55,  // 105: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	32,  // 106: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	77,  // 107: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	40,  // 108: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	90,  // 109: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	92,  // 110: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	91,  // 111: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 112: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	97,  // 113: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	96,  // 114: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 115: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 116: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 117: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	61,  // 118: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	119, // 119: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	120, // 120: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	123, // 121: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	124, // 122: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	127, // 123: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	128, // 124: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	118, // 125: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	114, // 126: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	116, // 127: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	117, // 128: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	111, // 129: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	112, // 130: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	113, // 131: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	121, // 132: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	105, // 133: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	122, // 134: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	44,  // 135: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	101, // 136: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	102, // 137: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	103, // 138: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	106, // 139: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	108, // 140: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	110, // 141: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	163, // 142: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	164, // 143: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	165, // 144: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	166, // 145: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	167, // 146: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	168, // 147: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	169, // 148: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	170, // 149: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	171, // 150: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	172, // 151: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	126, // 152: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	130, // 153: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	126, // 154: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	133, // 155: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	173, // 156: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	174, // 157: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	146, // 158: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	153, // 159: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	148, // 160: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	149, // 161: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	147, // 162: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	147, // 163: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	154, // 164: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	151, // 165: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	152, // 166: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	156, // 167: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	160, // 168: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	161, // 169: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	161, // 170: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	76,  // 171: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	14,  // 172: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	132, // 173: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	136, // 174: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	132, // 175: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	134, // 176: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	56,  // 177: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	138, // 178: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 179: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 180: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	12,  // 181: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	12,  // 182: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	15,  // 183: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	132, // 184: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	137, // 185: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	132, // 186: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	135, // 187: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	57,  // 188: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	139, // 189: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 190: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	13,  // 191: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	12,  // 192: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	13,  // 193: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	183, // [183:194] is the sub-list for method output_type
+	172, // [172:183] is the sub-list for method input_type
+	172, // [172:172] is the sub-list for extension type_name
+	172, // [172:172] is the sub-list for extension extendee
+	0,   // [0:172] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -15264,13 +15523,13 @@ func file_agent_proto_init() {
 	if File_agent_proto != nil {
 		return
 	}
-	file_agent_proto_msgTypes[3].OneofWrappers = []any{
+	file_agent_proto_msgTypes[6].OneofWrappers = []any{
 		(*FromAgent_Hello)(nil),
 		(*FromAgent_Heartbeat)(nil),
 		(*FromAgent_Report)(nil),
 		(*FromAgent_Reply)(nil),
 	}
-	file_agent_proto_msgTypes[4].OneofWrappers = []any{
+	file_agent_proto_msgTypes[7].OneofWrappers = []any{
 		(*ToAgent_Welcome)(nil),
 		(*ToAgent_Update)(nil),
 		(*ToAgent_Command)(nil),
@@ -15278,7 +15537,7 @@ func file_agent_proto_init() {
 		(*ToAgent_Redirect)(nil),
 		(*ToAgent_Servers)(nil),
 	}
-	file_agent_proto_msgTypes[15].OneofWrappers = []any{
+	file_agent_proto_msgTypes[18].OneofWrappers = []any{
 		(*Item_Boot)(nil),
 		(*Item_Volume)(nil),
 		(*Item_Vpc)(nil),
@@ -15298,7 +15557,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[89].OneofWrappers = []any{
+	file_agent_proto_msgTypes[92].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -15323,7 +15582,7 @@ func file_agent_proto_init() {
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
 	}
-	file_agent_proto_msgTypes[97].OneofWrappers = []any{
+	file_agent_proto_msgTypes[100].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -15339,7 +15598,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   163,
+			NumMessages:   167,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

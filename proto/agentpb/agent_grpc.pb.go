@@ -30,6 +30,9 @@ const (
 	Control_Key_FullMethodName         = "/mica.agent.v1.Control/Key"
 	Control_ConnectKeys_FullMethodName = "/mica.agent.v1.Control/ConnectKeys"
 	Control_Measure_FullMethodName     = "/mica.agent.v1.Control/Measure"
+	Control_PutLog_FullMethodName      = "/mica.agent.v1.Control/PutLog"
+	Control_ReadObject_FullMethodName  = "/mica.agent.v1.Control/ReadObject"
+	Control_WriteObject_FullMethodName = "/mica.agent.v1.Control/WriteObject"
 )
 
 // ControlClient is the client API for Control service.
@@ -55,6 +58,13 @@ type ControlClient interface {
 	ConnectKeys(ctx context.Context, in *ConnectKeysRequest, opts ...grpc.CallOption) (*ConnectKeysReply, error)
 	// Measure takes what a host has measured. What is sent twice counts once.
 	Measure(ctx context.Context, in *Measurements, opts ...grpc.CallOption) (*MeasureReply, error)
+	// PutLog writes lines of a flow log or a load balancer to its bucket. A batch that is sent twice is one object.
+	// NOT_FOUND means that the log no longer exists.
+	PutLog(ctx context.Context, in *LogBatch, opts ...grpc.CallOption) (*Stored, error)
+	// ReadObject returns the object of an import that is assigned to the host. The first message has only the size.
+	ReadObject(ctx context.Context, in *ObjectData, opts ...grpc.CallOption) (grpc.ServerStreamingClient[ObjectData], error)
+	// WriteObject stores the object of an export that is assigned to the host. The first message has no data.
+	WriteObject(ctx context.Context, opts ...grpc.CallOption) (grpc.ClientStreamingClient[ObjectData, Stored], error)
 }
 
 type controlClient struct {
@@ -154,6 +164,48 @@ func (c *controlClient) Measure(ctx context.Context, in *Measurements, opts ...g
 	return out, nil
 }
 
+func (c *controlClient) PutLog(ctx context.Context, in *LogBatch, opts ...grpc.CallOption) (*Stored, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(Stored)
+	err := c.cc.Invoke(ctx, Control_PutLog_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *controlClient) ReadObject(ctx context.Context, in *ObjectData, opts ...grpc.CallOption) (grpc.ServerStreamingClient[ObjectData], error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	stream, err := c.cc.NewStream(ctx, &Control_ServiceDesc.Streams[3], Control_ReadObject_FullMethodName, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	x := &grpc.GenericClientStream[ObjectData, ObjectData]{ClientStream: stream}
+	if err := x.ClientStream.SendMsg(in); err != nil {
+		return nil, err
+	}
+	if err := x.ClientStream.CloseSend(); err != nil {
+		return nil, err
+	}
+	return x, nil
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Control_ReadObjectClient = grpc.ServerStreamingClient[ObjectData]
+
+func (c *controlClient) WriteObject(ctx context.Context, opts ...grpc.CallOption) (grpc.ClientStreamingClient[ObjectData, Stored], error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	stream, err := c.cc.NewStream(ctx, &Control_ServiceDesc.Streams[4], Control_WriteObject_FullMethodName, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	x := &grpc.GenericClientStream[ObjectData, Stored]{ClientStream: stream}
+	return x, nil
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Control_WriteObjectClient = grpc.ClientStreamingClient[ObjectData, Stored]
+
 // ControlServer is the server API for Control service.
 // All implementations must embed UnimplementedControlServer
 // for forward compatibility.
@@ -177,6 +229,13 @@ type ControlServer interface {
 	ConnectKeys(context.Context, *ConnectKeysRequest) (*ConnectKeysReply, error)
 	// Measure takes what a host has measured. What is sent twice counts once.
 	Measure(context.Context, *Measurements) (*MeasureReply, error)
+	// PutLog writes lines of a flow log or a load balancer to its bucket. A batch that is sent twice is one object.
+	// NOT_FOUND means that the log no longer exists.
+	PutLog(context.Context, *LogBatch) (*Stored, error)
+	// ReadObject returns the object of an import that is assigned to the host. The first message has only the size.
+	ReadObject(*ObjectData, grpc.ServerStreamingServer[ObjectData]) error
+	// WriteObject stores the object of an export that is assigned to the host. The first message has no data.
+	WriteObject(grpc.ClientStreamingServer[ObjectData, Stored]) error
 	mustEmbedUnimplementedControlServer()
 }
 
@@ -210,6 +269,15 @@ func (UnimplementedControlServer) ConnectKeys(context.Context, *ConnectKeysReque
 }
 func (UnimplementedControlServer) Measure(context.Context, *Measurements) (*MeasureReply, error) {
 	return nil, status.Error(codes.Unimplemented, "method Measure not implemented")
+}
+func (UnimplementedControlServer) PutLog(context.Context, *LogBatch) (*Stored, error) {
+	return nil, status.Error(codes.Unimplemented, "method PutLog not implemented")
+}
+func (UnimplementedControlServer) ReadObject(*ObjectData, grpc.ServerStreamingServer[ObjectData]) error {
+	return status.Error(codes.Unimplemented, "method ReadObject not implemented")
+}
+func (UnimplementedControlServer) WriteObject(grpc.ClientStreamingServer[ObjectData, Stored]) error {
+	return status.Error(codes.Unimplemented, "method WriteObject not implemented")
 }
 func (UnimplementedControlServer) mustEmbedUnimplementedControlServer() {}
 func (UnimplementedControlServer) testEmbeddedByValue()                 {}
@@ -343,6 +411,42 @@ func _Control_Measure_Handler(srv interface{}, ctx context.Context, dec func(int
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Control_PutLog_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(LogBatch)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ControlServer).PutLog(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Control_PutLog_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ControlServer).PutLog(ctx, req.(*LogBatch))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Control_ReadObject_Handler(srv interface{}, stream grpc.ServerStream) error {
+	m := new(ObjectData)
+	if err := stream.RecvMsg(m); err != nil {
+		return err
+	}
+	return srv.(ControlServer).ReadObject(m, &grpc.GenericServerStream[ObjectData, ObjectData]{ServerStream: stream})
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Control_ReadObjectServer = grpc.ServerStreamingServer[ObjectData]
+
+func _Control_WriteObject_Handler(srv interface{}, stream grpc.ServerStream) error {
+	return srv.(ControlServer).WriteObject(&grpc.GenericServerStream[ObjectData, Stored]{ServerStream: stream})
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Control_WriteObjectServer = grpc.ClientStreamingServer[ObjectData, Stored]
+
 // Control_ServiceDesc is the grpc.ServiceDesc for Control service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -370,6 +474,10 @@ var Control_ServiceDesc = grpc.ServiceDesc{
 			MethodName: "Measure",
 			Handler:    _Control_Measure_Handler,
 		},
+		{
+			MethodName: "PutLog",
+			Handler:    _Control_PutLog_Handler,
+		},
 	},
 	Streams: []grpc.StreamDesc{
 		{
@@ -388,6 +496,16 @@ var Control_ServiceDesc = grpc.ServiceDesc{
 			StreamName:    "Visit",
 			Handler:       _Control_Visit_Handler,
 			ServerStreams: true,
+			ClientStreams: true,
+		},
+		{
+			StreamName:    "ReadObject",
+			Handler:       _Control_ReadObject_Handler,
+			ServerStreams: true,
+		},
+		{
+			StreamName:    "WriteObject",
+			Handler:       _Control_WriteObject_Handler,
 			ClientStreams: true,
 		},
 	},

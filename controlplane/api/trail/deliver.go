@@ -28,7 +28,7 @@ type Courier struct {
 	DB      store.DB
 	Servers func() map[string]Asker // by their ids
 	// Put writes an object, all of it or nothing.
-	Put func(ctx context.Context, bucket, name string, b []byte) error
+	Put func(ctx context.Context, t *model.Trail, name string, b []byte) error
 	// Lines adds to a stream of a log group.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 	Every time.Duration // between deliveries; 5 minutes, as at AWS
@@ -135,7 +135,7 @@ func (c *Courier) bring(ctx context.Context, t *model.Trail, ask Asker, from, to
 		if err != nil {
 			return err
 		}
-		all = errors.Join(all, c.Put(ctx, t.Bucket, objectName(t, region, time.Unix(0, to), b), b))
+		all = errors.Join(all, c.Put(ctx, t, objectName(t, region, time.Unix(0, to), b), b))
 	}
 	if slices.Reverse(lines); all != nil || len(lines) == 0 { // the next try would bring them again
 		return all

@@ -178,11 +178,11 @@ func TestTrailsAreDelivered(t *testing.T) {
 			}
 			return nil
 		},
-		Put: func(_ context.Context, bucket, name string, b []byte) error {
+		Put: func(_ context.Context, to *model.Trail, name string, b []byte) error {
 			if full {
 				return fmt.Errorf("no room")
 			}
-			objects[bucket+"/"+name] = b
+			objects[to.Bucket+"/"+name] = b
 			return nil
 		}}
 	for i := range 4 {

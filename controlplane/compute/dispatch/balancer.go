@@ -26,6 +26,10 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 	if lifecycle.MisreadsBalancer(a.r, store.Hosts.Get(a.r, a.host), b.ID) {
 		return out // without listeners, until the node has moved
 	}
+	out.LogTokens = map[string]string{}
+	for name, g := range b.LogGrants {
+		out.LogTokens[name] = g.Token
+	}
 	for l := range store.Listeners.By(a.r, "balancer", b.ID) {
 		out.Listeners = append(out.Listeners, a.listener(l))
 	}

@@ -59,6 +59,8 @@ type Server struct {
 	Operator string
 	// Lines adds to a stream of a log group. Nil: what hosts send for those is dropped.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
+	// Buckets serves hosts' logs, imports and exports. It is nil if the server stores no objects.
+	Buckets Buckets
 
 	// Visitors takes guests' connections to the API, and Authorities says whom its clients are to
 	// trust (PEM). Nil: guests have no way there.

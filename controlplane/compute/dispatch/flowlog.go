@@ -30,7 +30,7 @@ func (a *assigner) flowLog(id string) *agentpb.Item {
 	return &agentpb.Item{Key: "flowlog/" + f.ID, Value: &agentpb.Item_FlowLog{FlowLog: &agentpb.FlowLog{
 		Id: f.ID, Resource: f.Resource, Folder: f.Destination, Traffic: f.Traffic, Format: f.Format, IntervalS: int32(f.Interval),
 		Header:  f.DestinationType == "s3", // as files in buckets have it; log groups have lines alone
-		ToGroup: a.hasLogGroup(f.Owned, f.LogGroup),
+		ToGroup: a.hasLogGroup(f.Owned, f.LogGroup), LogToken: f.Grant.Token,
 	}}}
 }
 

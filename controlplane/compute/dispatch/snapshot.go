@@ -24,7 +24,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 	if s.Import.Is() {
 		out.VolumeId, out.Import = "", &agentpb.Import{
 			Url: s.Import.URL, Reach: s.Import.Reach, Place: s.Import.Place, Object: s.Import.Object, Digest: s.Import.Digest, Format: s.Import.Format, Bootable: s.Import.Bootable,
-			Upload: s.Import.Upload, Checksum: s.Import.Checksum, ChecksumList: s.Import.ChecksumList,
+			Upload: s.Import.Upload, Checksum: s.Import.Checksum, ChecksumList: s.Import.ChecksumList, FromServer: s.Import.Grant.Is(),
 			AllDisks: s.Import.OVA.All, Described: s.Import.Stage == "converting", Disk: int32(s.Import.OVA.Index), Root: s.Import.OVA.Root,
 		}
 	}
@@ -42,6 +42,7 @@ func (a *assigner) export(id string) (there bool) {
 		return false
 	}
 	out := &agentpb.Export{Id: id, Snapshot: t.SnapshotID, Digest: t.Digest, Format: strings.ToLower(t.Format), Place: t.Place, Object: t.Object}
+	out.ToServer = t.Grant.Is()
 	if s := store.Snapshots.Get(a.r, t.SnapshotID); s != nil {
 		out.Key = plainKey(s)
 	}

@@ -34,7 +34,7 @@ func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 // Importer returns the host that would import a disk, or ErrNoRepository.
 func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Host, error) {
 	readsOVA := func(h *model.Host) bool {
-		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks)
+		return h.Repository != "" && slices.Contains(h.Features, model.FeatureOVADisks) && supportsGrant(h, from.Grant)
 	}
 	if from.OVA.All { // the file may be an OVA; older hosts can import any other
 		if h := carrier(r, region, readsOVA); h != nil {
@@ -47,7 +47,7 @@ func Importer(r store.Reader, region string, from *model.DiskImport) (*model.Hos
 		return h, nil
 	}
 	if carrier(r, region, func(h *model.Host) bool { return h.Repository != "" }) != nil {
-		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload or an ISO", ErrNoRepository)
+		return nil, fmt.Errorf("%w: the hosts must be upgraded before they can verify a checksum or import an upload, an ISO or an S3 object", ErrNoRepository)
 	}
 	return nil, fmt.Errorf("%w: no host that is up has a repository and supports disk imports", ErrNoRepository)
 }
@@ -60,7 +60,12 @@ func canImport(h *model.Host, from *model.DiskImport) bool {
 	if from.Format == "iso" && !slices.Contains(h.Features, model.FeaturePeripherals) {
 		return false
 	}
-	return !from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports)
+	return supportsGrant(h, from.Grant) && (!from.Verified() || slices.Contains(h.Features, model.FeatureVerifiedImports))
+}
+
+// supportsGrant excludes hosts of earlier releases from a task that uses an S3 bucket.
+func supportsGrant(h *model.Host, g model.BucketGrant) bool {
+	return !g.Is() || slices.Contains(h.Features, model.FeatureBuckets)
 }
 
 // carrier is a host of a region that is up, imports and exports disks, and fits; of several the one that is at fewest.
@@ -80,6 +85,9 @@ func carrier(r store.Reader, region string, fits func(*model.Host) bool) (best *
 // BeginExport has a host write an image into a bucket. The caller has filled in what is to be written, and where.
 func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 	t.Host, t.State, t.Stage = exporter(tx, t, ""), model.TaskActive, "pending"
+	if t.Host == "" && t.Grant.Is() {
+		return fmt.Errorf("%w for the image %s: no host that is up can access its repository and has a release with S3", ErrNoRepository, t.Image)
+	}
 	if t.Host == "" {
 		return fmt.Errorf("%w for the image %s: no host that is up can access its repository", ErrNoRepository, t.Image)
 	}
@@ -90,7 +98,7 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
 	h := carrier(r, t.Region, func(h *model.Host) bool {
-		return h.ID != besides && (t.Digest != "" || s != nil && h.Repository == s.Repository)
+		return h.ID != besides && supportsGrant(h, t.Grant) && (t.Digest != "" || s != nil && h.Repository == s.Repository)
 	})
 	if h == nil {
 		return ""

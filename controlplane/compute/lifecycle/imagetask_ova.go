@@ -76,7 +76,7 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 		ID: id, Line: id, Owned: root.Owned, Volume: UnknownVolume, Description: root.Description, Created: tx.Now(),
 		State: model.SnapshotPending, Begun: true, Copied: true, Host: root.Host, Repository: root.Repository, KMSKey: root.KMSKey, Key: root.Key,
 		Import: model.DiskImport{
-			URL: from.URL, Reach: from.Reach, Place: from.Place, Object: from.Object, Upload: from.Upload,
+			URL: from.URL, Reach: from.Reach, Place: from.Place, Grant: from.Grant, Object: from.Object, Upload: from.Upload,
 			Checksum: from.Appliance.Source, OVA: model.OVADisk{Index: position, Root: root.ID},
 		},
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -34,8 +35,12 @@ func find(c *action.Call, reference string) (*model.Trail, error) {
 	return nil, apierr.New("TrailNotFoundException", "Unknown trail: %s for the user: %s", apierr.Clip(reference), c.Account)
 }
 
-// place is where a trail's objects go, as a request says it.
-func place(t *model.Trail, bucket, prefix *string) error {
+// place sets the bucket and the prefix of a trail's objects.
+func (a *API) place(c *action.Call, t *model.Trail, bucket, prefix *string) (err error) {
+	if bucket == nil && prefix == nil {
+		return nil
+	}
+	previous := t.Bucket
 	if bucket != nil {
 		if len(*bucket) < 3 || len(*bucket) > 63 || !bucketForm.MatchString(*bucket) {
 			return apierr.New("InvalidS3BucketNameException",
@@ -49,7 +54,22 @@ func place(t *model.Trail, bucket, prefix *string) error {
 		}
 		t.Prefix = strings.Trim(*prefix, "/")
 	}
-	return nil
+	if t.Grant, err = delivery.Trail(t).Grant(a.env, c, t.Bucket, previous); err != nil {
+		return err
+	}
+	if err = delivery.Trail(t).Check(c, a.env, c.Tx); err != nil {
+		if e := apierr.From(err); bucketErrors[e.Code] != "" {
+			return apierr.New(bucketErrors[e.Code], "%s", e.Message)
+		}
+	}
+	return err
+}
+
+// bucketErrors has CloudTrail's codes for those of S3.
+var bucketErrors = map[string]string{
+	"AccessDenied":    "InsufficientS3BucketPolicyException",
+	"NoSuchBucket":    "S3BucketDoesNotExistException",
+	"InvalidArgument": "InvalidS3PrefixException",
 }
 
 func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*cloudtrail.CreateTrailResponse, error) {
@@ -70,7 +90,7 @@ func (a *API) createTrail(c *action.Call, in *cloudtrail.CreateTrailRequest) (*c
 		ID: trailID(c, *in.Name), Owned: c.Owner(), Name: *in.Name, MultiRegion: ptr.Val(in.IsMultiRegionTrail),
 		Global: ptr.Or(in.IncludeGlobalServiceEvents, true), Created: c.Now(),
 	}
-	if err := cmp.Or(place(t, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+	if err := cmp.Or(a.place(c, t, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, t, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
 	var err error
@@ -121,7 +141,7 @@ func (a *API) updateTrail(c *action.Call, in *cloudtrail.UpdateTrailRequest) (*c
 	if err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(place(next, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
+	if err := cmp.Or(a.place(c, next, in.S3BucketName, in.S3KeyPrefix), a.logTo(c, next, in.CloudWatchLogsLogGroupArn, in.CloudWatchLogsRoleArn)); err != nil {
 		return nil, err
 	}
 	ptr.Assign(&next.Global, in.IncludeGlobalServiceEvents)

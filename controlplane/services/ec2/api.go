@@ -68,7 +68,9 @@ type API struct {
 
 func newAPI(deps Deps, env *kit.Env) *API {
 	a := &API{deps: deps, env: env, cloud: &resource.Cloud{Regions: deps.Regions, Quotas: deps.Quotas}}
-	a.network = vpc.New(a.cloud, vpc.Deps{PublicPool: deps.PublicPool, IPv6Pool: deps.IPv6Pool, InstanceLimits: a.instanceLimits, Command: env.Command})
+	a.network = vpc.New(a.cloud, vpc.Deps{
+		Env: env, PublicPool: deps.PublicPool, IPv6Pool: deps.IPv6Pool, InstanceLimits: a.instanceLimits, Command: env.Command,
+	})
 	return a
 }
 

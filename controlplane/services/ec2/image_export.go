@@ -64,10 +64,10 @@ func (a *API) exportImage(c *action.Call, in *gen.ExportImageRequest) (*gen.Expo
 	if t.Digest == "" {
 		t.SnapshotID = i.SnapshotID
 	}
-	if t.Place, err = a.bucket(c, t.Bucket); err != nil {
+	t.Object = t.Prefix + t.ID + "." + strings.ToLower(t.Format)
+	if t.Place, t.Grant, err = a.bucket(c, "PutObject", t.Bucket, t.Object, in.RoleName); err != nil {
 		return nil, err
 	}
-	t.Object = t.Prefix + t.ID + "." + strings.ToLower(t.Format)
 	if err := lifecycle.BeginExport(c.Tx, t); errors.Is(err, lifecycle.ErrNoRepository) {
 		return nil, apierr.New("Unsupported", "Cannot export the image: %v.", err)
 	} else if err != nil {

@@ -53,7 +53,7 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 }
 
 // disk returns where a disk is that a request names, and how its task shows that.
-func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
+func (a *API) disk(c *action.Call, role, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
 	shown = model.TaskDisk{Format: strings.ToUpper(ptr.Val(format)), URL: ptr.Val(address)}
 	from.Format = importFormats[shown.Format]
 	if from.Format == "iso" && !c.Knows(10) {
@@ -69,7 +69,7 @@ func (a *API) disk(c *action.Call, format, address *string, in *gen.UserBucket) 
 		return from, shown, nil
 	}
 	from.Object = shown.Key
-	from.Place, err = a.bucket(c, shown.Bucket)
+	from.Place, from.Grant, err = a.bucket(c, "GetObject", shown.Bucket, shown.Key, role)
 	return from, shown, err
 }
 
@@ -106,7 +106,7 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 	t := &model.ImageTask{
 		ID: ids.New(ids.ImportSnapshot), Owned: c.Owner(), Created: c.Now(), Description: ptr.Val(in.Description), Tags: tags, State: model.TaskActive,
 	}
-	from, shown, err := a.disk(c, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
+	from, shown, err := a.disk(c, in.RoleName, in.DiskContainer.Format, in.DiskContainer.Url, in.DiskContainer.UserBucket)
 	if err != nil {
 		return nil, err
 	}
@@ -258,7 +258,7 @@ func (a *API) importDisks(c *action.Call, in *gen.ImportImageRequest, task strin
 		var shown model.TaskDisk
 		if d.SnapshotId != nil {
 			shown, err = givenDisk(c, *d.SnapshotId)
-		} else if from, shown, err = a.disk(c, d.Format, d.Url, d.UserBucket); err == nil {
+		} else if from, shown, err = a.disk(c, in.RoleName, d.Format, d.Url, d.UserBucket); err == nil {
 			from.Checksum = plan.disk.Checksum
 			shown, err = start(from, shown)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -18,15 +19,15 @@ import (
 
 func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ImportImage", Mutates: true, Resource: "import-image-task",
-		Partial: "no licenses; RoleName is ignored"}, a.importImage)
+		Partial: "no licenses"}, a.importImage)
 	wire.Check(r, "ImportImage", checkImportImage)
 	wire.DryRun(r, "ImportImage", a.tryImportImage)
 	wire.Handle(r, wire.Spec{Name: "DescribeImportImageTasks", Resource: "import-image-task"}, a.describeImportImageTasks)
-	wire.Handle(r, wire.Spec{Name: "ImportSnapshot", Mutates: true, Resource: "import-snapshot-task", Partial: "RoleName is ignored"}, a.importSnapshot)
+	wire.Handle(r, wire.Spec{Name: "ImportSnapshot", Mutates: true, Resource: "import-snapshot-task"}, a.importSnapshot)
 	wire.Check(r, "ImportSnapshot", checkImportSnapshot)
 	wire.Handle(r, wire.Spec{Name: "DescribeImportSnapshotTasks", Resource: "import-snapshot-task"}, a.describeImportSnapshotTasks)
 	wire.Handle(r, wire.Spec{Name: "CancelImportTask", Mutates: true, Resource: "import-image-task"}, a.cancelImportTask)
-	wire.Handle(r, wire.Spec{Name: "ExportImage", Mutates: true, Resource: "export-image-task", Partial: "RoleName is ignored"}, a.exportImage)
+	wire.Handle(r, wire.Spec{Name: "ExportImage", Mutates: true, Resource: "export-image-task"}, a.exportImage)
 	wire.Check(r, "ExportImage", checkExportImage)
 	wire.Handle(r, wire.Spec{Name: "DescribeExportImageTasks", Resource: "export-image-task"}, a.describeExportImageTasks)
 	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Mutates: true, Resource: "export-image-task"}, a.cancelExportTask)
@@ -117,14 +118,17 @@ func (a *API) cancelExportTask(c *action.Call, in *gen.CancelExportTaskRequest) 
 	return &gen.CancelExportTaskResult{}, lifecycle.CancelTask(c.Tx, t, "")
 }
 
-// bucket returns where a bucket is that accounts import images from and export them to.
-func (a *API) bucket(c *action.Call, name string) (place string, err error) {
-	if place = a.deps.ImageBuckets[c.Account+"/"+name]; place == "" {
-		place = a.deps.ImageBuckets[name]
+// bucket returns the place of one of the operator's image buckets, or else a grant for an object in an S3 bucket. The
+// operator's names come first, so that no account can take one over by creating a bucket.
+func (a *API) bucket(c *action.Call, permission, name, key string, role *string) (place string, g model.BucketGrant, err error) {
+	if place = cmp.Or(a.deps.ImageBuckets[c.Account+"/"+name], a.deps.ImageBuckets[name]); place != "" {
+		return place, g, nil
 	}
-	if place == "" {
-		return "", apierr.New("InvalidParameter",
-			"The image bucket '%s' does not exist. The operator configures image buckets with --image-bucket.", apierr.Clip(name))
+	b := store.Buckets.Get(c, name)
+	if b == nil {
+		return "", g, apierr.New("InvalidParameter",
+			"The bucket '%s' does not exist. Create it in S3, or use a name that the operator has set with --image-bucket.", apierr.Clip(name))
 	}
-	return place, nil
+	g, err = delivery.GrantImage(a.env, c, permission, b, key, ptr.Val(role))
+	return "", g, err
 }

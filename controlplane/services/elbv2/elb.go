@@ -29,18 +29,19 @@ func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Serv
 	return func(env *kit.Env) kit.Service {
 		nodes := Nodes{PublicPool: publicPool, Regions: regions}
 		return kit.Service{
-			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, bundles{env}) },
+			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, env) },
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}}},
 		}
 	}
 }
 
-func register(r *kit.Registry, nodes Nodes, b bundles) {
+func register(r *kit.Registry, nodes Nodes, env *kit.Env) {
 	registerBalancers(r, nodes)
 	registerListeners(r)
 	registerCertificates(r)
-	b.register(r)
+	bundles{env}.register(r)
+	logBuckets{env}.register(r)
 	registerRules(r)
 	registerGroups(r)
 	registerTargets(r)

@@ -26,7 +26,6 @@ func registerBalancers(r *wire.Registry[*action.Call], n Nodes) {
 	wire.Handle(r, spec("DescribeLoadBalancers", balancer, false), describeLoadBalancers)
 	wire.Handle(r, spec("DeleteLoadBalancer", balancer, true), deleteLoadBalancer)
 	wire.Handle(r, spec("DescribeLoadBalancerAttributes", balancer, false), describeBalancerAttributes)
-	wire.Handle(r, spec("ModifyLoadBalancerAttributes", balancer, true), modifyBalancerAttributes)
 	wire.Handle(r, spec("SetSecurityGroups", balancer, true), n.setSecurityGroups)
 	wire.Handle(r, spec("SetSubnets", balancer, true), n.setSubnets)
 	wire.Handle(r, partial(spec("DescribeCapacityReservation", balancer, false), "capacity cannot be reserved"), describeReservation)
@@ -291,16 +290,20 @@ func toBalancerAttributes(b *model.LoadBalancer) []*elb.LoadBalancerAttribute {
 	return toAttributes[elb.LoadBalancerAttribute](balancerAttributes[b.Type], b.AllAttributes())
 }
 
-func modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttributesInput) (*elb.ModifyLoadBalancerAttributesOutput, error) {
+func (logs logBuckets) modifyBalancerAttributes(c *action.Call, in *elb.ModifyLoadBalancerAttributesInput) (*elb.ModifyLoadBalancerAttributesOutput, error) {
 	b, err := findBalancer(c, *in.LoadBalancerArn)
 	if err != nil {
 		return nil, err
 	}
-	all, err := setAttributes(balancerAttributes[b.Type], "Load balancer", b.AllAttributes(), in.Attributes)
+	before := b.AllAttributes()
+	all, err := setAttributes(balancerAttributes[b.Type], "Load balancer", before, in.Attributes)
 	if err != nil {
 		return nil, err
 	}
 	if b.Attributes, b.Settings, err = splitAttributes(c, b.ID, balancerAttributes[b.Type], all, b.Settings); err != nil {
+		return nil, err
+	}
+	if err := logs.grant(c, b, before); err != nil {
 		return nil, err
 	}
 	return &elb.ModifyLoadBalancerAttributesOutput{Attributes: toBalancerAttributes(b)}, store.LoadBalancers.Put(c.Tx, b)

@@ -1,8 +1,10 @@
 package elbv2
 
 import (
+	"context"
 	"crypto/x509"
 	"encoding/pem"
+	"io"
 	"net/http"
 	"slices"
 
@@ -11,6 +13,7 @@ import (
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -20,27 +23,61 @@ import (
 
 const (
 	maxTrustStores = 20 // of an account in a region, as at AWS
-	// parameterBucket stands where the API wants a bucket of S3, which Mica lacks. The object's key is then a parameter's name.
+	// parameterBucket means that the key is a parameter's name, even if an S3 bucket has this name.
 	parameterBucket = "ssm"
+	// maxBundle is in bytes. The certificates are stored in a row.
+	maxBundle = 128 << 10
 )
 
-// bundles reads the CA bundles of trust stores from SSM parameters.
+// bundles reads the CA bundles of trust stores from S3 objects and SSM parameters.
 type bundles struct{ *kit.Env }
 
 func (b bundles) register(r *wire.Registry[*action.Call]) {
 	const resource = "truststore"
-	wire.Handle(r, partial(spec("CreateTrustStore", resource, true),
-		"the CA bundle is read from a Systems Manager parameter; no revocation lists"), b.create)
-	wire.Handle(r, spec("ModifyTrustStore", resource, true), b.modify)
+	wire.HandlePrepared(r, partial(spec("CreateTrustStore", resource, true), "no revocation lists"),
+		func(ctx context.Context, in *elb.CreateTrustStoreInput) (any, error) {
+			return b.download(action.Of(ctx), *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key, ptr.Val(in.CaCertificatesBundleS3ObjectVersion))
+		}, b.create)
+	wire.HandlePrepared(r, spec("ModifyTrustStore", resource, true),
+		func(ctx context.Context, in *elb.ModifyTrustStoreInput) (any, error) {
+			return b.download(action.Of(ctx), *in.CaCertificatesBundleS3Bucket, *in.CaCertificatesBundleS3Key, ptr.Val(in.CaCertificatesBundleS3ObjectVersion))
+		}, b.modify)
 	wire.Handle(r, spec("DescribeTrustStores", resource, false), describeTrustStores)
 	wire.Handle(r, spec("DescribeTrustStoreAssociations", resource, false), describeTrustStoreUsers)
 	wire.Handle(r, spec("DeleteTrustStore", resource, true), deleteTrustStore)
 }
 
-// read returns the certificates of a bundle, encoded again: nothing else of it reaches a host.
-func (b bundles) read(c *action.Call, bucket, key string) (out []string, err error) {
-	notFound := apierr.New("CaCertificatesBundleNotFound", "Store the CA bundle in a parameter (aws ssm put-parameter --tier Advanced), "+
-		"then specify '%s' as the bucket and the parameter name as the key", parameterBucket)
+// download runs before the transaction. It returns nil if the bundle is not an S3 object that exists.
+func (b bundles) download(c *action.Call, bucket, key, version string) ([]byte, error) {
+	if bucket == parameterBucket && version != "" {
+		return nil, invalid("CaCertificatesBundleS3ObjectVersion cannot be used with a parameter")
+	}
+	from := b.Bucket(c, bucket)
+	if bucket == parameterBucket || from == nil {
+		return nil, nil
+	}
+	resp, err := delivery.Read(b.Env, c, from, key, version)
+	if err != nil {
+		if status := apierr.From(err).Status; status == http.StatusForbidden || status >= http.StatusInternalServerError {
+			return nil, err
+		}
+		return nil, nil
+	}
+	defer resp.Body.Close()
+	text, err := io.ReadAll(io.LimitReader(resp.Body, maxBundle+1))
+	if len(text) > maxBundle {
+		return nil, apierr.New("InvalidCaCertificatesBundle", "The bundle is larger than %d KiB", maxBundle>>10)
+	}
+	return text, err
+}
+
+// read returns the certificates of the downloaded object, or of a parameter.
+func (b bundles) read(c *action.Call, bucket, key string) ([]string, error) {
+	if text, _ := c.Prepared.([]byte); text != nil {
+		return parseBundle(text)
+	}
+	notFound := apierr.New("CaCertificatesBundleNotFound", "The CA bundle does not exist. Specify an S3 object, "+
+		"or '%s' as the bucket and a parameter name as the key", parameterBucket)
 	if bucket != parameterBucket {
 		return nil, notFound
 	}
@@ -50,7 +87,12 @@ func (b bundles) read(c *action.Call, bucket, key string) (out []string, err err
 	} else if err != nil {
 		return nil, err // such as a missing permission
 	}
-	blocks, err := pasted.PEM([]byte(*got.Parameter.Value))
+	return parseBundle([]byte(*got.Parameter.Value))
+}
+
+// parseBundle returns the certificates of a bundle, encoded again: nothing else of it reaches a host.
+func parseBundle(text []byte) (out []string, err error) {
+	blocks, err := pasted.PEM(text)
 	if err != nil {
 		return nil, apierr.New("InvalidCaCertificatesBundle", "Cannot read the bundle: %v", err)
 	}

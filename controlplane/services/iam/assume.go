@@ -101,6 +101,9 @@ func (*Access) Trusts(r store.Reader, role *model.Identity, service, source stri
 		return false, err
 	}
 	ctx := serviceContext(role, service, source)
+	if service == "vmie.amazonaws.com" { // the usual trust policy for imports and exports requires this ID
+		ctx.Set("sts:ExternalId", "vmimport")
+	}
 	setRoleKeys(ctx, role)
 	request := &policy.Request{Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sts:AssumeRole", Resource: role.ARN(), Context: ctx}
 	return policy.Decide(request, &policy.Policies{Resource: &trust, Required: true}).Effect == policy.Allowed, nil

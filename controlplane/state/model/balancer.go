@@ -31,6 +31,8 @@ type LoadBalancer struct {
 	Settings   map[string]string `since:"9"` // see AllAttributes
 	// DualStack says that each node also has an IPv6 address.
 	DualStack bool `since:"11"`
+	// LogGrants has the logs that name an S3 bucket, by the first part of their attributes, such as access_logs.
+	LogGrants map[string]BucketGrant `since:"11"`
 }
 
 // BalancerSubnet is where a load balancer has an address.

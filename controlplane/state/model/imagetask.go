@@ -30,6 +30,9 @@ type DiskImport struct {
 	OVA OVADisk `since:"10"`
 	// Appliance is reported by the host. The lifecycle package writes it.
 	Appliance Appliance `since:"10"`
+
+	// Grant is set instead of Place if Object is in an S3 bucket.
+	Grant BucketGrant `since:"11"`
 }
 
 // Verified reports whether the import requires a host with FeatureVerifiedImports.
@@ -74,7 +77,7 @@ type ImageTask struct {
 	Prefix     string
 	Place      string // the bucket, as in DiskImport
 	Object     string
-	Role       string // as its user named it: nothing depends on it
+	Role       string // as its user named it
 
 	// What follows is written by the lifecycle package.
 	Host     string // which makes the export
@@ -86,6 +89,9 @@ type ImageTask struct {
 
 	// Result describes the image that an import creates. It is zero for EC2's defaults.
 	Result ImportedImage `since:"9"`
+
+	// Grant is set instead of Place if an export goes to an S3 bucket.
+	Grant BucketGrant `since:"11"`
 }
 
 // ImportedImage is what the mica: tags of an ImportImage request say about the new image.

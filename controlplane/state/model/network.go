@@ -417,6 +417,12 @@ type FlowLog struct {
 	// Roles to deliver as, which nothing here needs: kept to show.
 	Role             string `since:"2"`
 	CrossAccountRole string `since:"2"`
+
+	// Grant is set if LogDestination is an S3 bucket.
+	Grant BucketGrant  `since:"11"`
+	Files FlowLogFiles `since:"11"`
+	// Fault says why the last delivery to the bucket failed. Package delivery writes it.
+	Fault string `since:"11"`
 }
 
 // EgressOnlyGateway lets a VPC's interfaces open IPv6 connections to the outside, and accepts none from there.

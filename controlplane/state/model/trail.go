@@ -31,6 +31,9 @@ type Trail struct {
 	Through   map[string]int64
 	Delivered time.Time
 	Fault     string // why the last delivery failed; empty if it did not
+
+	// Grant is set by the API if Bucket is an S3 bucket.
+	Grant BucketGrant `since:"11"`
 }
 
 // LogGroupName is the name in LogGroup.

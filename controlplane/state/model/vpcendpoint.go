@@ -51,7 +51,7 @@ type EndpointService struct {
 	Global             bool // its service name and its private DNS name have no region
 }
 
-// EndpointServices are sorted by name. Mica does not have S3 and DynamoDB, but most VPC modules create their gateway endpoints.
+// EndpointServices are sorted by name. Mica does not have DynamoDB, but most VPC modules create its gateway endpoint.
 var EndpointServices = []EndpointService{
 	ownService("acm"),
 	ownService("autoscaling"),

@@ -10,11 +10,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // Deps is what the network actions need besides the store, the regions and the quotas.
 type Deps struct {
+	// Env gives flow logs access to buckets.
+	Env *kit.Env
 	// PublicPool is the range of public addresses.
 	PublicPool netip.Prefix
 	// IPv6Pool is the range of the VPCs' IPv6 blocks. If it is zero, they are unique local addresses.

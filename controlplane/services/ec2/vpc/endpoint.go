@@ -19,7 +19,7 @@ func (a *API) registerEndpoints(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServices", Resource: endpoint}, a.describeVpcEndpointServices)
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpoints", Resource: endpoint}, a.describeVpcEndpoints)
 	wire.Handle(r, wire.Spec{Name: "CreateVpcEndpoint", Resource: endpoint, Mutates: true,
-		Partial: "for Mica's services and endpoint services; gateway endpoints for S3 and DynamoDB are only stored"}, a.createVpcEndpoint)
+		Partial: "for Mica's services and endpoint services; gateway endpoints for DynamoDB are only stored"}, a.createVpcEndpoint)
 	wire.Check(r, "CreateVpcEndpoint", checkCreateEndpoint)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpoint", Resource: endpoint, Mutates: true}, a.modifyVpcEndpoint)
 	wire.Check(r, "ModifyVpcEndpoint", checkModifyEndpoint)

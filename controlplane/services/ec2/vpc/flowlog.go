@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,7 +22,7 @@ import (
 
 func (a *API) registerFlowLogs(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "CreateFlowLogs", Resource: "vpc-flow-log", Mutates: true,
-		Partial: "delivers to log groups and to plain-text files on the hosts, not to S3 buckets"}, a.createFlowLogs)
+		Partial: "no Firehose destinations or transit gateways"}, a.createFlowLogs)
 	wire.Check(r, "CreateFlowLogs", func(in *gen.CreateFlowLogsRequest) error {
 		_, err := parseFlowLog(in, "")
 		return err
@@ -35,9 +36,6 @@ const (
 	toLogGroup = "cloud-watch-logs"
 	toBucket   = "s3"
 )
-
-// defaultFlowFormat is EC2's (Amazon VPC user guide, "Flow log records").
-const defaultFlowFormat = "${version} ${account-id} ${interface-id} ${srcaddr} ${dstaddr} ${srcport} ${dstport} ${protocol} ${packets} ${bytes} ${start} ${end} ${action} ${log-status}"
 
 // flowFields are all fields that EC2 has for records. Those about what Mica lacks are
 // written as "-", as EC2 does.
@@ -96,10 +94,6 @@ func parseFlowLog(in *gen.CreateFlowLogsRequest, account string) (f model.FlowLo
 	case in.MaxAggregationInterval != nil && *in.MaxAggregationInterval != 60 && *in.MaxAggregationInterval != 600:
 		return f, apierr.New("InvalidParameter", "Invalid Flow Log Max Aggregation Interval")
 	}
-	if o := in.DestinationOptions; o != nil && (ptr.Val(o.FileFormat) == "parquet" || ptr.Val(o.HiveCompatiblePartitions) || ptr.Val(o.PerHourPartition)) {
-		return f, apierr.New("UnsupportedOperation",
-			"The requested configuration is currently not supported: flow log files other than plain text in a single directory.")
-	}
 	if in.LogFormat != nil && *in.LogFormat != "" {
 		if err := checkFlowFormat(*in.LogFormat); err != nil {
 			return f, err
@@ -111,6 +105,11 @@ func parseFlowLog(in *gen.CreateFlowLogsRequest, account string) (f model.FlowLo
 	f = model.FlowLog{
 		Traffic: *in.TrafficType, Format: ptr.Val(in.LogFormat), Interval: int(ptr.Or(in.MaxAggregationInterval, 600)),
 		Role: ptr.Val(in.DeliverLogsPermissionArn), CrossAccountRole: ptr.Val(in.DeliverCrossAccountRole),
+	}
+	o := ptr.Val(in.DestinationOptions)
+	f.Files = model.FlowLogFiles{Parquet: ptr.Val(o.FileFormat) == "parquet", Hive: ptr.Val(o.HiveCompatiblePartitions), Hourly: ptr.Val(o.PerHourPartition)}
+	if f.Files != (model.FlowLogFiles{}) && ptr.Val(in.LogDestinationType) != toBucket {
+		return f, errFilesNeedBucket
 	}
 	return f, flowDestination(in, account, &f)
 }
@@ -159,6 +158,31 @@ func flowDestination(in *gen.CreateFlowLogsRequest, account string, f *model.Flo
 	return err
 }
 
+var errFilesNeedBucket = apierr.New("UnsupportedOperation",
+	"DestinationOptions need an S3 bucket that exists. Other destinations get plain text in a single directory.")
+
+// grantFlowBucket connects a new flow log to its S3 bucket, if that exists.
+func (a *API) grantFlowBucket(c *action.Call, f *model.FlowLog) (err error) {
+	if f.DestinationType != toBucket {
+		return nil
+	}
+	name, _, _ := strings.Cut(strings.TrimPrefix(f.LogDestination, model.BucketARN("")), "/")
+	if f.Grant, err = delivery.FlowLog(f).Grant(a.deps.Env, c, name, ""); err != nil {
+		return err
+	}
+	if !f.Grant.Is() && f.Files != (model.FlowLogFiles{}) {
+		return errFilesNeedBucket
+	}
+	return delivery.FlowLog(f).Check(c, a.deps.Env, c.Tx)
+}
+
+func deliveryStatus(f *model.FlowLog) string {
+	if f.Fault != "" {
+		return "FAILED"
+	}
+	return "SUCCESS"
+}
+
 func noDestination() error {
 	return apierr.New("InvalidParameter", "LogDestination can't be empty if LogGroupName is not provided.")
 }
@@ -177,6 +201,9 @@ func (a *API) createFlowLogs(c *action.Call, in *gen.CreateFlowLogsRequest) (*ge
 		row := f
 		row.ID, row.Owned, row.Resource, row.Created = ids.New(ids.FlowLog), c.Owner(), id, c.Now()
 		row.Tags = resource.NewTags(in.TagSpecifications, "vpc-flow-log")
+		if err := a.grantFlowBucket(c, &row); err != nil {
+			return nil, err
+		}
 		if err := store.FlowLogs.Put(c.Tx, &row); err != nil {
 			return nil, err
 		}
@@ -201,7 +228,7 @@ func (a *API) mayLog(c *action.Call, kind, id string, f model.FlowLog) (err erro
 	}
 	have := 0
 	for other := range store.FlowLogs.By(c, "resource", id) {
-		if have++; other.Traffic == f.Traffic && other.Destination == f.Destination {
+		if have++; other.Traffic == f.Traffic && other.Destination == f.Destination && other.Files == f.Files {
 			return apierr.New("FlowLogAlreadyExists", "Error. There is an existing Flow Log with the same configuration and log destination.")
 		}
 	}
@@ -234,7 +261,7 @@ func (a *API) deleteFlowLogs(c *action.Call, in *gen.DeleteFlowLogsRequest) (*ge
 }
 
 var flowLogListing = resource.FlowLogs.Listing("DescribeFlowLogs", wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.FlowLog]{
-	"deliver-log-status":   resource.ConstantValue[*model.FlowLog]("SUCCESS"),
+	"deliver-log-status":   func(f *model.FlowLog) []string { return resource.StringValue(deliveryStatus(f)) },
 	"flow-log-id":          func(f *model.FlowLog) []string { return resource.StringValue(f.ID) },
 	"log-destination-type": func(f *model.FlowLog) []string { return resource.StringValue(f.DestinationType) },
 	"log-group-name":       func(f *model.FlowLog) []string { return resource.StringValue(f.LogGroup) },
@@ -250,13 +277,19 @@ func (a *API) describeFlowLogs(c *action.Call, in *gen.DescribeFlowLogsRequest) 
 func toFlowLog(f *model.FlowLog) *gen.FlowLog {
 	out := &gen.FlowLog{
 		DeliverLogsPermissionArn: ptr.NonZero(f.Role), DeliverCrossAccountRole: ptr.NonZero(f.CrossAccountRole),
-		FlowLogId: &f.ID, FlowLogStatus: new("ACTIVE"), DeliverLogsStatus: new("SUCCESS"), CreationTime: &f.Created,
+		FlowLogId: &f.ID, FlowLogStatus: new("ACTIVE"), CreationTime: &f.Created,
+		DeliverLogsStatus: new(deliveryStatus(f)), DeliverLogsErrorMessage: ptr.NonZero(f.Fault),
 		ResourceId: &f.Resource, TrafficType: &f.Traffic, LogDestinationType: &f.DestinationType, LogGroupName: ptr.NonZero(f.LogGroup),
-		LogDestination: ptr.NonZero(f.LogDestination), LogFormat: new(cmp.Or(f.Format, defaultFlowFormat)),
+		LogDestination: ptr.NonZero(f.LogDestination), LogFormat: new(cmp.Or(f.Format, model.DefaultFlowFormat)),
 		MaxAggregationInterval: new(int64(f.Interval)), Tags: resource.TagsOrEmpty(f.Tags),
 	}
 	if f.DestinationType == toBucket {
-		out.DestinationOptions = &gen.DestinationOptionsResponse{FileFormat: new("plain-text"), HiveCompatiblePartitions: new(false), PerHourPartition: new(false)}
+		out.DestinationOptions = &gen.DestinationOptionsResponse{
+			FileFormat: new("plain-text"), HiveCompatiblePartitions: &f.Files.Hive, PerHourPartition: &f.Files.Hourly,
+		}
+		if f.Files.Parquet {
+			out.DestinationOptions.FileFormat = new("parquet")
+		}
 	}
 	return out
 }

@@ -340,7 +340,7 @@ func (v *CreateTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CaCertificatesBundleS3Key":
 			v.CaCertificatesBundleS3Key = d.Text(k)
 		case "CaCertificatesBundleS3ObjectVersion":
-			d.Refuse(k)
+			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
 		case "Tags":
 			v.Tags = []*Tag{}
 			for _, k := range d.Items(k, "member") {
@@ -1153,7 +1153,7 @@ func (v *ModifyTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		case "CaCertificatesBundleS3Key":
 			v.CaCertificatesBundleS3Key = d.Text(k)
 		case "CaCertificatesBundleS3ObjectVersion":
-			d.Refuse(k)
+			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
 		default:
 			d.Unknown(k)
 		}

@@ -185,10 +185,11 @@ type CreateTargetGroupOutput struct {
 
 // CreateTrustStoreInput is the structure of that name in the model.
 type CreateTrustStoreInput struct {
-	Name                         *string
-	CaCertificatesBundleS3Bucket *string
-	CaCertificatesBundleS3Key    *string
-	Tags                         []*Tag
+	Name                                *string
+	CaCertificatesBundleS3Bucket        *string
+	CaCertificatesBundleS3Key           *string
+	CaCertificatesBundleS3ObjectVersion *string
+	Tags                                []*Tag
 }
 
 // CreateTrustStoreOutput is the structure of that name in the model.
@@ -655,9 +656,10 @@ type ModifyTargetGroupOutput struct {
 
 // ModifyTrustStoreInput is the structure of that name in the model.
 type ModifyTrustStoreInput struct {
-	TrustStoreArn                *string
-	CaCertificatesBundleS3Bucket *string
-	CaCertificatesBundleS3Key    *string
+	TrustStoreArn                       *string
+	CaCertificatesBundleS3Bucket        *string
+	CaCertificatesBundleS3Key           *string
+	CaCertificatesBundleS3ObjectVersion *string
 }
 
 // ModifyTrustStoreOutput is the structure of that name in the model.

@@ -1,0 +1,136 @@
+package dispatch
+
+import (
+	"context"
+	"crypto/subtle"
+	"errors"
+	"io"
+	"net/http"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Buckets reads and writes S3 objects for resources that have a grant. It checks the grant, and the Server checks the host.
+type Buckets interface {
+	PutFlowLog(ctx context.Context, f *model.FlowLog, batch *agentpb.LogBatch) error
+	PutBalancerLog(ctx context.Context, b *model.LoadBalancer, name string, batch *agentpb.LogBatch) error
+	ReadImport(ctx context.Context, s *model.Snapshot) (file io.ReadCloser, size int64, err error)
+	WriteExport(ctx context.Context, t *model.ImageTask, file io.Reader, size int64) error
+}
+
+var errNotYourTask = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
+
+// admitToBuckets also makes sure that the state is current: an old one could lack a log, or a policy's new denial.
+func (s *Server) admitToBuckets(ctx context.Context, host string) error {
+	if err := s.prove(ctx, host); err != nil {
+		return err
+	}
+	if s.Buckets == nil {
+		return status.Error(codes.Unimplemented, "this server does not store objects")
+	}
+	if s.Confirm != nil {
+		if err := s.Confirm(ctx); err != nil {
+			return status.Error(codes.Unavailable, err.Error())
+		}
+	}
+	if removed(s.DB.Stale(), host) {
+		return status.Error(codes.PermissionDenied, errRemoved.Error())
+	}
+	return nil
+}
+
+// bucketStatus returns Unavailable if the host should try again, and FailedPrecondition with a message for the user otherwise.
+func bucketStatus(err error) error {
+	if _, isStatus := status.FromError(err); isStatus {
+		return err
+	}
+	if e, ok := errors.AsType[*apierr.Error](err); ok && e.Status != http.StatusServiceUnavailable {
+		return status.Error(codes.FailedPrecondition, e.Message)
+	}
+	return status.Error(codes.Unavailable, err.Error())
+}
+
+// PutLog implements agentpb.ControlServer. A host's last lines arrive after its guest or node has left, so the host shows
+// the token from its assignment.
+func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Stored, error) {
+	if err := s.admitToBuckets(ctx, in.HostId); err != nil {
+		return nil, err
+	}
+	if len(in.Lines) > agentpb.MaxLogBatch {
+		return nil, status.Error(codes.InvalidArgument, "the batch is too large")
+	}
+	matches := func(g model.BucketGrant) bool {
+		return g.Is() && subtle.ConstantTimeCompare([]byte(g.Token), []byte(in.Token)) == 1
+	}
+	v := s.DB.Stale()
+	if f := store.FlowLogs.Get(v, in.Source); f != nil && matches(f.Grant) {
+		return &agentpb.Stored{}, bucketStatus(s.Buckets.PutFlowLog(ctx, f, in))
+	}
+	if b := store.LoadBalancers.Get(v, in.Source); b != nil {
+		for name, g := range b.LogGrants {
+			if matches(g) {
+				return &agentpb.Stored{}, bucketStatus(s.Buckets.PutBalancerLog(ctx, b, name, in))
+			}
+		}
+	}
+	return nil, status.Error(codes.NotFound, "no log has this token")
+}
+
+// ReadObject implements agentpb.ControlServer.
+func (s *Server) ReadObject(in *agentpb.ObjectData, stream agentpb.Control_ReadObjectServer) error {
+	if err := s.admitToBuckets(stream.Context(), in.HostId); err != nil {
+		return err
+	}
+	snapshot := store.Snapshots.Get(s.DB.Stale(), in.Task)
+	if snapshot == nil || snapshot.Host != in.HostId || snapshot.State != model.SnapshotPending || !snapshot.Import.Grant.Is() {
+		return errNotYourTask
+	}
+	file, size, err := s.Buckets.ReadImport(stream.Context(), snapshot)
+	if err != nil {
+		return bucketStatus(err)
+	}
+	defer file.Close()
+	return bucketStatus(agentpb.SendObject(stream.Send, &agentpb.ObjectData{Size: size}, file))
+}
+
+// WriteObject implements agentpb.ControlServer.
+func (s *Server) WriteObject(stream agentpb.Control_WriteObjectServer) error {
+	first, err := stream.Recv()
+	if err != nil {
+		return err
+	}
+	if err := s.admitToBuckets(stream.Context(), first.HostId); err != nil {
+		return err
+	}
+	t := s.exportOf(first)
+	if t == nil {
+		return errNotYourTask
+	}
+	if first.Size < 0 {
+		return status.Error(codes.InvalidArgument, "the size is negative")
+	}
+	file := &agentpb.ObjectReader{Missing: first.Size, Recv: func() (*agentpb.ObjectData, error) {
+		next, err := stream.Recv()
+		if s.exportOf(first) == nil { // a canceled task leaves no object
+			return nil, errNotYourTask
+		}
+		return next, err
+	}}
+	if err := s.Buckets.WriteExport(stream.Context(), t, file, first.Size); err != nil {
+		return bucketStatus(err)
+	}
+	return stream.SendAndClose(&agentpb.Stored{})
+}
+
+func (s *Server) exportOf(in *agentpb.ObjectData) *model.ImageTask {
+	if t := store.ImageTasks.Get(s.DB.Stale(), in.Task); t != nil && t.Exports() && t.Host == in.HostId && t.Grant.Is() {
+		return t
+	}
+	return nil
+}

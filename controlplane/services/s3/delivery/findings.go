@@ -1,0 +1,36 @@
+package delivery
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// Findings returns the logs that are turned on and may no longer write to their buckets.
+func Findings(ctx context.Context, env *kit.Env, tx *store.Tx) (all []kit.Finding) {
+	check := func(resource string, l Log) {
+		if err := l.Check(ctx, env, tx); err != nil {
+			all = append(all, kit.Finding{Resource: resource, Problem: "Logs are not delivered. " + apierr.From(err).Message})
+		}
+	}
+	for t := range store.Trails.List(tx) {
+		if l := Trail(t); t.Logging {
+			check(l.source, l)
+		}
+	}
+	for f := range store.FlowLogs.List(tx) {
+		check(f.ARNOf("ec2", "vpc-flow-log/"+f.ID), FlowLog(f))
+	}
+	for b := range store.LoadBalancers.List(tx) {
+		for _, name := range slices.Sorted(maps.Keys(b.LogGrants)) {
+			if b.AllAttributes()[name+".s3.enabled"] == "true" {
+				check(b.ID, BalancerLog(b, name))
+			}
+		}
+	}
+	return all
+}
