@@ -25,6 +25,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/hostagent/logspool"
 	"github.com/micacloud/mica/hostagent/metrics"
 	"github.com/micacloud/mica/hostagent/topology"
 	"github.com/micacloud/mica/internal/cpuarch"
@@ -161,6 +162,8 @@ type Agent struct {
 	transfers  *transfers
 	templates  *templates
 	control    atomic.Pointer[grpc.ClientConn] // to the server that this host has a session with
+	bulk       atomic.Pointer[bulkLink]
+	logs       *logspool.Spool // nil on a simulated host
 	keys       dataKeys
 	measured   inbox // by the nodes of load balancers
 
@@ -234,6 +237,7 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Kernel == nil {
 		a.net = hostnet.NewSimulated(a.networkConfig())
 	} else {
+		a.logs = logspool.Open(filepath.Join(cfg.DataDir, "log-spool"), cfg.Log)
 		n, err := hostnet.New(a.networkConfig())
 		if err != nil {
 			return nil, err
@@ -290,7 +294,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
 		Set: a.set, Kernel: c.Kernel, Disk: c.Disk, Metrics: c.Metrics, Log: c.Log,
 		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
-		StatusChanged: a.status.hint,
+		StatusChanged: a.status.hint, Spool: a.logs,
 		Measured: func(m *agentpb.Measurement) {
 			if c.GuestMetrics {
 				a.measured.put(m)
@@ -315,6 +319,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.snapshots.loop.Run(ctx) })
 	if a.loading.can() {
 		wg.Go(func() { a.loading.loop.Run(ctx) })
+	}
+	if a.logs != nil {
+		wg.Go(func() { a.logs.Run(ctx, a.putLog) })
 	}
 	wg.Go(func() { a.transfers.loop.Run(ctx) })
 	wg.Go(func() { a.templates.loop.Run(ctx) })

@@ -32,11 +32,11 @@ func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.Conn
 
 // Visit opens a guest's way to the API. It sets the visitor's HostId.
 func (a leader) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error) {
-	conn := a.control.Load()
-	if conn == nil {
-		return nil, errNoServer
+	client, err := a.bulkClient()
+	if err != nil {
+		return nil, err
 	}
-	stream, err := agentpb.NewControlClient(conn).Visit(ctx)
+	stream, err := client.Visit(ctx)
 	if err == nil {
 		who.HostId = a.cfg.HostID
 		err = stream.Send(&agentpb.Chunk{Visitor: who})

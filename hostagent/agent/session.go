@@ -49,6 +49,9 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	defer context.AfterFunc(ctx, l.cancel)()
 	a.control.Store(l.conn)
 	defer a.control.CompareAndSwap(l.conn, nil)
+	bulk := &bulkLink{dial: func() (*grpc.ClientConn, error) { return a.cfg.Dial(l.server) }}
+	a.bulk.Store(bulk)
+	defer bulk.close()
 	a.reports.reset() // a new session hears everything
 	a.lease.reset()
 	sent, found := make(chan error, 1), make(chan *link, 1)

@@ -92,6 +92,9 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 		return 0, nil
 	case errors.Is(err, boot.ErrNotYet):
 		return time.Second, nil
+	case errors.Is(err, errInterrupted):
+		t.a.cfg.Log.Warn("disk import or export will start again", "id", id, "err", err)
+		return interruptedPause, nil
 	case err != nil:
 		t.a.cfg.Log.Warn("disk import or export failed", "id", id, "err", err)
 		status.State, status.Message = agentpb.SnapshotStatus_FAILED, explain(err)
@@ -123,7 +126,7 @@ func explain(err error) string {
 		return "ClientError: " + download.ErrInner.Error()
 	case errors.As(err, &refused):
 		return "ClientError: Disk validation failed [" + refused.Reason + "]"
-	case errors.Is(err, errSource), errors.Is(err, download.ErrDigest):
+	case errors.Is(err, errSource), errors.Is(err, errBucket), errors.Is(err, download.ErrDigest):
 		return "ClientError: " + err.Error()
 	}
 	return "ServerError: " + err.Error()

@@ -17,10 +17,6 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	if t.a.snapshots.maker == nil || t.a.cfg.Images == nil {
 		return nil // a simulated host has no disks
 	}
-	to, err := repository.ObjectsAt(want.Place)
-	if err != nil {
-		return err
-	}
 	t.said(status, "converting", 0)
 	file, err := t.converted(ctx, want, status)
 	if err != nil {
@@ -29,6 +25,13 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	defer func() { _ = file.Close() }()
 	status.Bytes = file.Size
 	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.said(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
+	if want.ToServer {
+		return t.writeToServer(ctx, want.Id, from, file.Size)
+	}
+	to, err := repository.ObjectsAt(want.Place)
+	if err != nil {
+		return err
+	}
 	err = to.WriteObject(ctx, want.Object, from, file.Size)
 	if context.Cause(ctx) != nil && t.a.set.Item("export/"+want.Id) == nil { // it was cancelled
 		return to.DeleteObject(context.WithoutCancel(ctx), want.Object)

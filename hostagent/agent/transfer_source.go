@@ -42,7 +42,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	if err != nil {
 		return nil, err
 	}
-	file, length, err := t.source(ctx, from, digest != "")
+	file, length, err := t.source(ctx, status.Id, from, digest != "")
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 
 // source opens the file that a disk is in. Its length is -1 if that is not known. A file that is verified may come from a
 // mirror without TLS.
-func (t *transfers) source(ctx context.Context, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
+func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
 	switch {
 	case from.Upload != "" && t.a.cfg.OpenUpload == nil:
 		return nil, 0, errors.New("this host cannot read uploaded files")
@@ -103,6 +103,8 @@ func (t *transfers) source(ctx context.Context, from *agentpb.Import, verified b
 			return nil, 0, fmt.Errorf("%w: no server that is up has the uploaded file; upload it again", errSource)
 		}
 		return file, -1, nil
+	case from.FromServer:
+		return t.readFromServer(ctx, id)
 	case from.Url == "":
 		return openObject(ctx, from)
 	}

@@ -37,7 +37,7 @@ func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker str
 	name := dns.CanonicalName(asked)
 	own, isOwn := h.lookupOwn(vpc, asked, qtype)
 	hosted, found := zone.Choose(vpc.GetZones(), name, func(z *agentpb.HostedZone) (string, bool) { return z.Name, z.Private })
-	if !found || h.records == nil || name == API+"." {
+	if !found || h.records == nil || isAPI(name) {
 		return own, isOwn
 	}
 	if isOwn {

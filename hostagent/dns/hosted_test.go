@@ -59,6 +59,8 @@ var hostedAnswers = []struct{ question, want string }{
 	{"ip-172-31-0-6." + domain + " A", "NOERROR 172.31.0.6"},
 	{"ip-172-31-0-7." + domain + " A", "NXDOMAIN " + domain + "."},
 	{API + " A", "NOERROR 169.254.169.254"},
+	{"files." + API + " A", "NOERROR 169.254.169.254"},
+	{"my.files.s3." + API + " A", "NOERROR 169.254.169.254"},
 	{"5.0.31.172.in-addr.arpa PTR", "NOERROR www.corp.internal."},
 	{"6.0.31.172.in-addr.arpa PTR", "NOERROR ip-172-31-0-6." + domain + "."},
 	{"www.example.net A", "NOERROR 10.0.0.3"},

@@ -18,6 +18,9 @@ const privateTTL = 60
 // API is the name by which guests find the cloud's API, in every VPC.
 const API = "api.mica.internal"
 
+// isAPI reports whether a canonical name is the API's, or that of a bucket below it.
+func isAPI(name string) bool { return name == API+"." || strings.HasSuffix(name, "."+API+".") }
+
 // metadata is the metadata service's address, and the API's.
 var metadata = netip.MustParseAddr("169.254.169.254")
 
@@ -214,6 +217,9 @@ func (z *zones) answer(q dns.Question, m *dns.Msg) bool {
 		return false
 	}
 	name := dns.CanonicalName(q.Name)
+	if isAPI(name) {
+		name = API + "."
+	}
 	_, known := s.forward[name]
 	if public, ok := s.publicAddress(name); ok && !known {
 		if q.Qtype == dns.TypeA || q.Qtype == dns.TypeANY {

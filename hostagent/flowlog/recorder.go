@@ -27,15 +27,16 @@ type Log struct {
 	Traffic  string // ACCEPT, REJECT or ALL
 	Format   string // EC2's; empty is DefaultFormat
 	Interval time.Duration
-	Header   bool // files begin with the names of the fields
+	Header   bool   // files begin with the names of the fields
+	Token    string // set if the records also go to a bucket
 
 	Interfaces []Interface // on this host
 }
 
 // File is what is to be added to an interface's file of a log.
 type File struct {
-	Log, Folder, Interface, Header string
-	Lines                          []string
+	Log, Folder, Interface, Header, Token string
+	Lines                                 []string
 }
 
 // Recorder gathers the flows of one VPC. It is used by one goroutine.
@@ -74,8 +75,9 @@ func NewRecorder() *Recorder {
 	return &Recorder{windows: map[windowKey]*window{}, last: map[flowKey]counts{}, first: true}
 }
 
-// Set makes these the logs. Windows of those that stay go on.
-func (r *Recorder) Set(logs []Log, now time.Time) {
+// Set makes these the logs. Windows of those that stay go on. It returns the last records of the interfaces that left.
+func (r *Recorder) Set(logs []Log, now time.Time) (last []File) {
+	before := r.logs
 	r.logs, r.byAddr, r.byPrefix = logs, map[netip.Addr][]at{}, map[netip.Prefix][]at{}
 	keep := map[windowKey]bool{}
 	for l := range logs {
@@ -94,11 +96,18 @@ func (r *Recorder) Set(logs []Log, now time.Time) {
 			}
 		}
 	}
-	for k := range r.windows {
-		if !keep[k] {
-			delete(r.windows, k)
+	for _, log := range before {
+		for _, nic := range log.Interfaces {
+			k := windowKey{log.ID, nic.ID}
+			if w := r.windows[k]; w != nil && !keep[k] {
+				if len(w.records) > 0 {
+					last = append(last, w.file(&log, &nic, now))
+				}
+				delete(r.windows, k)
+			}
 		}
 	}
+	return last
 }
 
 // Look takes all connections that are tracked now.
@@ -190,22 +199,26 @@ func (r *Recorder) Roll(now time.Time, all bool) []File {
 	var out []File
 	for l := range r.logs {
 		log := &r.logs[l]
-		names := fields(log.Format)
 		for n := range log.Interfaces {
 			nic := &log.Interfaces[n]
 			w := r.windows[windowKey{log.ID, nic.ID}]
 			if !all && now.Sub(w.began) < log.Interval {
 				continue
 			}
-			f := File{Log: log.ID, Folder: log.Folder, Interface: nic.ID, Lines: w.lines(names, nic, now)}
-			if log.Header {
-				f.Header = strings.Join(names, " ")
-			}
-			out = append(out, f)
+			out = append(out, w.file(log, nic, now))
 			*w = window{began: now, records: map[key]*sum{}}
 		}
 	}
 	return out
+}
+
+func (w *window) file(log *Log, nic *Interface, now time.Time) File {
+	names := fields(log.Format)
+	f := File{Log: log.ID, Folder: log.Folder, Token: log.Token, Interface: nic.ID, Lines: w.lines(names, nic, now)}
+	if log.Header {
+		f.Header = strings.Join(names, " ")
+	}
+	return f
 }
 
 func (w *window) lines(names []string, nic *Interface, now time.Time) []string {

@@ -7,13 +7,15 @@ import (
 
 	"github.com/micacloud/mica/hostagent/balancer"
 	"github.com/micacloud/mica/hostagent/flowlog"
+	"github.com/micacloud/mica/hostagent/logspool"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // balance runs a load balancer's node until ctx ends.
 func (n *Network) balance(ctx context.Context, vpc, eni string) error {
-	id := n.cfg.Set.Item("nat/" + eni).GetNat().GetId()
+	node := n.cfg.Set.Item("nat/" + eni).GetNat()
+	id := node.GetId()
 	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
 		return nil // it is started again in a moment
 	}
@@ -26,6 +28,12 @@ func (n *Network) balance(ctx context.Context, vpc, eni string) error {
 		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
 		Measured:    n.cfg.Measured,
 		WriteLog: func(folder string, lines []string) error {
+			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil { // the last lines come after the assignment ends
+				node = now
+			}
+			if token := node.GetBalancer().GetLogTokens()[strings.ReplaceAll(folder, "-", "_")]; token != "" {
+				n.cfg.Spool.Add(logspool.Destination{Source: node.Balancer.Arn, Token: token, Address: node.GetInterface().GetPrivateIp()}, lines)
+			}
 			return flowlog.File{Folder: folder, Interface: eni, Lines: lines}.Write(n.cfg.DataDir)
 		},
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/bgp"
+	"github.com/micacloud/mica/hostagent/logspool"
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -67,6 +68,8 @@ type Config struct {
 	StatusChanged func()
 	// Measured receives load balancers' metrics and flow records for log groups.
 	Measured func(*agentpb.Measurement)
+	// Spool receives the lines of the logs that go to buckets.
+	Spool *logspool.Spool
 }
 
 // Servers are the control plane, as the services of a VPC need it.

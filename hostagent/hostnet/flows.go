@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/assigned"
 	"github.com/micacloud/mica/hostagent/flowlog"
+	"github.com/micacloud/mica/hostagent/logspool"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -36,7 +37,7 @@ func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
 		for vpc, nics := range byVPC {
 			out[vpc] = append(out[vpc], flowlog.Log{
 				ID: f.Id, Folder: f.Folder, Traffic: f.Traffic, Format: f.Format, Interval: time.Duration(f.IntervalS) * time.Second,
-				Header: f.Header, Interfaces: nics,
+				Header: f.Header, Token: f.LogToken, Interfaces: nics,
 			})
 		}
 	})
@@ -83,15 +84,18 @@ func (n *Network) logFlows(ctx context.Context, vpcID string) error {
 		flows, err := n.kernel.FlowTable(vpcID)
 		mu.Lock()
 		now := time.Now()
-		r.Set(flowLogs(n.cfg.Set)[vpcID], now)
+		files := r.Set(flowLogs(n.cfg.Set)[vpcID], now)
 		if err == nil {
 			r.Look(flows, now)
 		}
-		files := r.Roll(now, all)
+		files = append(files, r.Roll(now, all)...)
 		mu.Unlock()
 		for _, f := range files {
 			if err := f.Write(filepath.Join(n.cfg.DataDir, "flow-logs")); err != nil {
 				n.cfg.Log.Error("flow log records were lost", "vpc_id", vpcID, "err", err)
+			}
+			if f.Token != "" {
+				n.cfg.Spool.Add(logspool.Destination{Source: f.Log, Token: f.Token}, f.Lines)
 			}
 			if n.cfg.Set.Item("flowlog/" + f.Log).GetFlowLog().GetToGroup() {
 				for some := range slices.Chunk(f.Lines, 5000) {

@@ -30,6 +30,7 @@ import (
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/pki"
 	"github.com/micacloud/mica/internal/redirect"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // Link is a host's membership, kept in a folder.
@@ -195,6 +196,7 @@ func DialAs(host *pki.Member, server string, accept func(pki.Identity) error) (*
 		// A server that has stopped answering is noticed well before the lease runs out.
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 3 * time.Second}),
+		grpc.WithStaticStreamWindowSize(agentpb.StreamWindow), grpc.WithStaticConnWindowSize(agentpb.ConnectionWindow),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxMessage), grpc.MaxCallSendMsgSize(maxMessage)))
 }
 

@@ -1,0 +1,69 @@
+package agent
+
+import (
+	"context"
+	"sync"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/connectivity"
+	"google.golang.org/grpc/status"
+
+	"github.com/micacloud/mica/hostagent/logspool"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// bulkLink is a second connection to the session's server. It carries guests' API connections, logs and images, so that
+// heartbeats never wait behind their data.
+type bulkLink struct {
+	dial func() (*grpc.ClientConn, error)
+
+	mu     sync.Mutex
+	conn   *grpc.ClientConn // nil until it is needed
+	closed bool
+}
+
+func (b *bulkLink) close() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.closed = true; b.conn != nil {
+		_ = b.conn.Close()
+	}
+}
+
+// bulkClient returns a client on the current session's bulkLink.
+func (a *Agent) bulkClient() (_ agentpb.ControlClient, err error) {
+	b := a.bulk.Load()
+	if b == nil {
+		return nil, errNoServer
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.closed {
+		return nil, errNoServer
+	}
+	if b.conn == nil {
+		if b.conn, err = b.dial(); err != nil {
+			return nil, err
+		}
+	}
+	if b.conn.GetState() == connectivity.TransientFailure {
+		b.conn.ResetConnectBackoff() // the session shows that the server is up
+	}
+	return agentpb.NewControlClient(b.conn), nil
+}
+
+// putLog delivers a batch from the spool.
+func (a *Agent) putLog(ctx context.Context, to logspool.Destination, began int64, lines []byte) error {
+	client, err := a.bulkClient()
+	if err != nil {
+		return err
+	}
+	_, err = client.PutLog(ctx, &agentpb.LogBatch{
+		HostId: a.cfg.HostID, Source: to.Source, Token: to.Token, Address: to.Address, BeganUnixNano: began, Lines: lines,
+	})
+	if status.Code(err) == codes.NotFound { // the log was deleted
+		return nil
+	}
+	return err
+}

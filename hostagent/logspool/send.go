@@ -1,0 +1,82 @@
+package logspool
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"time"
+)
+
+const (
+	// batchAge is how long a batch collects lines.
+	batchAge    = time.Minute
+	lookEvery   = 5 * time.Second
+	retryAfter  = 30 * time.Second
+	sendTimeout = time.Minute
+)
+
+// Send delivers a batch. The batch is deleted if it returns nil, and sent again later otherwise.
+type Send func(ctx context.Context, to Destination, began int64, lines []byte) error
+
+// Run sends batches until ctx ends. Destinations take turns, so one that fails or is far behind does not stop the others.
+func (s *Spool) Run(ctx context.Context, send Send) {
+	for ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-time.After(lookEvery):
+		}
+		for due := s.due(); len(due) > 0 && ctx.Err() == nil; due = s.due() {
+			for to, b := range due {
+				s.finish(to, b, s.send(ctx, send, to, b))
+			}
+		}
+	}
+}
+
+// due closes the batches that are old enough, and returns the next batch of each destination.
+func (s *Spool) due() map[Destination]*batch {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	due := map[Destination]*batch{}
+	for to, q := range s.queues {
+		if last := q.batches[len(q.batches)-1]; time.Since(time.Unix(0, last.began)).Abs() >= batchAge {
+			last.open = false
+		}
+		if !q.batches[0].open && time.Now().After(q.retry) {
+			due[to] = q.batches[0]
+		}
+	}
+	return due
+}
+
+func (s *Spool) send(ctx context.Context, send Send, to Destination, b *batch) error {
+	text, err := os.ReadFile(s.path(b))
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	text = text[:bytes.LastIndexByte(text, '\n')+1] // a crash can leave a partial line
+	_, lines, _ := bytes.Cut(text, []byte{'\n'})
+	if len(lines) == 0 {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
+	defer cancel()
+	return send(ctx, to, b.began, lines)
+}
+
+func (s *Spool) finish(to Destination, b *batch, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch q := s.queues[to]; {
+	case q == nil || q.batches[0] != b: // Add has dropped it
+	case err == nil:
+		q.retry = time.Time{}
+		s.removeOldest(to)
+	default:
+		if q.retry.IsZero() {
+			s.log.Warn("cannot deliver log lines to their bucket; will retry", "source", to.Source, "err", err)
+		}
+		q.retry = time.Now().Add(retryAfter)
+	}
+}

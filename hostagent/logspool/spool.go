@@ -1,0 +1,159 @@
+// Package logspool keeps log lines on a host's disk until a server has stored them in a bucket.
+//
+// Each batch is a file. Its name is the time at which it began, and its first line is its Destination in JSON. A batch
+// never grows once it may have been sent, so a server can recognize a repeated batch by that time.
+package logspool
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// maxSpool is the size of all batches. Above it, the destination with the most bytes loses its oldest batch.
+	maxSpool = 1 << 30
+	// batchCost is added to each batch's size, which also bounds the number of files.
+	batchCost = 16 << 10
+)
+
+// Destination has the fields of agentpb.LogBatch that identify a log.
+type Destination struct{ Source, Token, Address string }
+
+type batch struct {
+	began int64 // in Unix nanoseconds
+	size  int
+	open  bool // lines can be added
+}
+
+// queue has a destination's batches, oldest first. It is never empty.
+type queue struct {
+	batches []*batch
+	size    int       // with batchCost
+	retry   time.Time // after a failure
+}
+
+// Spool is a directory of batches. It is safe for concurrent use.
+type Spool struct {
+	dir   string
+	log   *slog.Logger
+	limit int
+
+	mu     sync.Mutex
+	queues map[Destination]*queue
+	size   int // of all queues
+	newest int64
+}
+
+// Open finds the batches of earlier agents. Failures are only logged, because logs must not stop an agent.
+func Open(dir string, log *slog.Logger) *Spool {
+	s := &Spool{dir: dir, log: log, limit: maxSpool, queues: map[Destination]*queue{}}
+	files, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		log.Error("cannot read the logs that wait for their buckets", "err", err)
+	}
+	for _, f := range files {
+		if began, err := strconv.ParseInt(f.Name(), 10, 64); err == nil {
+			b := &batch{began: began}
+			if err := s.adopt(b); err != nil {
+				log.Warn("dropped a damaged batch of log lines", "err", errors.Join(err, os.Remove(s.path(b))))
+			}
+		}
+	}
+	return s
+}
+
+func (s *Spool) path(b *batch) string { return filepath.Join(s.dir, fmt.Sprintf("%019d", b.began)) }
+
+func (s *Spool) adopt(b *batch) error {
+	f, err := os.Open(s.path(b))
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	var to Destination
+	info, err := f.Stat()
+	if err := errors.Join(err, json.NewDecoder(f).Decode(&to)); err != nil {
+		return err
+	}
+	b.size = int(info.Size())
+	s.enqueue(to, b)
+	return nil
+}
+
+func (s *Spool) enqueue(to Destination, b *batch) {
+	q := cmp.Or(s.queues[to], &queue{})
+	s.queues[to], q.batches, s.newest = q, append(q.batches, b), b.began
+	s.count(q, b.size+batchCost)
+}
+
+func (s *Spool) count(q *queue, size int) {
+	q.size += size
+	s.size += size
+}
+
+// Add appends lines to a destination's batch. It does not wait for a server, or for the disk to sync.
+func (s *Spool) Add(to Destination, lines []string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for len(lines) > 0 {
+		var text []byte
+		for ; len(lines) > 0 && len(text) < agentpb.MaxLogBatch/4; lines = lines[1:] {
+			text = append(append(text, lines[0]...), '\n')
+		}
+		if err := s.write(to, text); err != nil {
+			s.log.Error("log lines for a bucket were lost", "source", to.Source, "err", err)
+		}
+	}
+	for s.size > s.limit {
+		largest := slices.MaxFunc(slices.Collect(maps.Keys(s.queues)), func(a, b Destination) int { return s.queues[a].size - s.queues[b].size })
+		s.log.Warn("too many log lines wait for their buckets; dropped the oldest batch", "source", largest.Source)
+		s.removeOldest(largest)
+	}
+}
+
+func (s *Spool) write(to Destination, text []byte) error {
+	b := &batch{}
+	if q := s.queues[to]; q != nil {
+		b = q.batches[len(q.batches)-1]
+	}
+	if b.open = b.open && b.size+len(text) <= agentpb.MaxLogBatch; !b.open {
+		header, err := json.Marshal(to)
+		if err := errors.Join(err, os.MkdirAll(s.dir, 0o700)); err != nil {
+			return err
+		}
+		b, text = &batch{began: max(time.Now().UnixNano(), s.newest+1)}, slices.Concat(header, []byte{'\n'}, text)
+		s.enqueue(to, b)
+	}
+	f, err := os.OpenFile(s.path(b), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	n, err := f.Write(text)
+	b.size, b.open = b.size+n, err == nil // nothing may follow a partial line
+	s.count(s.queues[to], n)
+	return errors.Join(err, f.Close())
+}
+
+func (s *Spool) removeOldest(to Destination) {
+	q := s.queues[to]
+	b := q.batches[0]
+	if err := os.Remove(s.path(b)); err != nil && !errors.Is(err, os.ErrNotExist) {
+		s.log.Warn("cannot delete a batch of log lines", "err", err)
+	}
+	s.count(q, -b.size-batchCost)
+	if q.batches = q.batches[1:]; len(q.batches) == 0 {
+		delete(s.queues, to)
+	}
+}
