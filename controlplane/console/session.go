@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"compress/gzip"
 	"context"
+	"crypto/subtle"
 	"encoding/base64"
 	"encoding/json"
 	"encoding/xml"
@@ -54,6 +55,9 @@ func (c *Console) sessionOf(r *http.Request) *session {
 func (c *Console) open(ctx context.Context, t auth.Temporary) *session {
 	key, err := c.sessions(ctx, t.AccessKey, t.Token)
 	if err != nil || key == nil || key.Session.Role != "" && key.Session.Provider == "" || !c.cfg.Now().Before(key.Session.Ends) {
+		return nil
+	}
+	if subtle.ConstantTimeCompare([]byte(t.Secret), []byte(key.Secret)) != 1 { // a presigned URL reveals the access key and the token
 		return nil
 	}
 	s := &session{Temporary: t, Account: key.Account, User: key.UserID, Ends: key.Session.Ends}
@@ -223,6 +227,10 @@ func (c *Console) signOut(w http.ResponseWriter, r *http.Request) {
 
 // call passes a page's call on to the API.
 func (c *Console) call(w http.ResponseWriter, r *http.Request) {
+	if r.PathValue("service") == "s3" { // this handler would hold a whole object in memory
+		http.Error(w, "requests for S3 must go to "+prefix+"s3/REGION", http.StatusNotFound)
+		return
+	}
 	body := new(bytes.Buffer)
 	if _, err := body.ReadFrom(http.MaxBytesReader(w, r.Body, maxBody)); err != nil {
 		http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)

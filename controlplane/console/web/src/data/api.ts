@@ -15,6 +15,13 @@ export class Node {
   list(...path: readonly string[]): Node[] {
     return (this.at(...path).element?.members ?? []).map((m) => new Node(m));
   }
+  get name(): string {
+    return this.element?.name ?? "";
+  }
+  /** The members of a list that has no element of its own, as in S3. */
+  all(name: string): Node[] {
+    return this.list().filter((m) => m.name === name);
+  }
   time(...path: readonly string[]): Date | null {
     const text = this.text(...path);
     return text === "" ? null : new Date(text);
@@ -56,7 +63,7 @@ export const onSessionEnd = (f: () => void): void => {
 /** A call that only reads can be repeated. */
 const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get|ExportClientVpn)/.test(String(init.body));
 
-async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {
+export async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {
   let answer: Response;
   try {
     answer = await fetch(`/console/${path}`, { ...init, headers: { "X-Mica-Console": "1", ...init.headers } });

@@ -10,6 +10,8 @@ export interface Backup {
   readonly verified?: string;
   readonly volumes: number;
   readonly images: number;
+  /** Absent while the leader runs an earlier release. */
+  readonly buckets?: number;
   /** Bytes that this backup added to the repository. */
   readonly stored: number;
   readonly reasons?: readonly string[];

@@ -2,17 +2,9 @@
 import { dnsWords as w } from "../words/dns.ts";
 import { rest, type Node } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { element, type Members } from "./xml-request.ts";
 
-/** The content of an XML element. A list repeats its key's element, and an undefined member is left out. */
-export interface Members { readonly [name: string]: Content | readonly Content[] | undefined }
-type Content = string | number | boolean | Members;
-
-function element(name: string, content: Members[string]): string {
-  if (content === undefined) return "";
-  if (Array.isArray(content)) return (content as readonly Content[]).map((item) => element(name, item)).join("");
-  if (typeof content !== "object") return `<${name}>${String(content).replace(/[<>&\r]/g, (c) => `&#${c.charCodeAt(0)};`)}</${name}>`;
-  return `<${name}>${Object.entries(content as Members).map(([key, value]) => element(key, value)).join("")}</${name}>`;
-}
+export type { Members };
 
 const call = (method: string, path: string, body = ""): Promise<Node> => rest(cloud.session?.regions[0] ?? "", "route53", method, `2013-04-01/${path}`, body);
 export const get = (path: string): Promise<Node> => call("GET", path);

@@ -23,7 +23,7 @@ async function backUpNow(): Promise<string> {
   const b = await json<Backup>("operator/backups/now", "POST");
   done({ command: "mica backup now" });
   if (b.state !== "complete") throw new Error(w.notComplete(b.id, b.state, b.reasons ?? []));
-  return w.backedUp(b.id, b.volumes, b.images);
+  return w.backedUp(b.id, b.volumes, b.images, b.buckets ?? 0);
 }
 
 async function verify(id: string): Promise<string> {
@@ -63,6 +63,7 @@ function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
       </td>
       <td class="num p2">{count(b.volumes)}</td>
       <td class="num p3">{count(b.images)}</td>
+      <td class="num p3">{count(b.buckets ?? 0)}</td>
       <td class="num p2">{mebibytes(b.stored)}</td>
       <td class="p2"><When at={b.verified === undefined ? null : new Date(b.verified)} /></td>
       <td class="num deeds">{holdsData && <>
@@ -80,7 +81,7 @@ function History({ all, busy, run }: { all: readonly Backup[]; busy: boolean; ru
       {all.length === 0 ? <p class="quiet">{w.noBackups}</p> : (
         <table class="table">
           <thead><tr>
-            <th>{t.begun}</th><th>{t.state}</th><th class="num p2">{t.volumes}</th><th class="num p3">{t.images}</th>
+            <th>{t.begun}</th><th>{t.state}</th><th class="num p2">{t.volumes}</th><th class="num p3">{t.images}</th><th class="num p3">{t.buckets}</th>
             <th class="num p2">{t.stored}</th><th class="p2">{t.verified}</th><td />
           </tr></thead>
           <tbody>{all.map((b) => <Line key={b.id} b={b} busy={busy} run={run} />)}</tbody>

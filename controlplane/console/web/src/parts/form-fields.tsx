@@ -89,7 +89,8 @@ function Input({ field: f, values, set }: Props): VNode | null {
     case "number":
       return <input {...typed} type="number" min={f.min} max={f.max} step={f.step} />;
     case "file":
-      return <input {...common} class="file" type="file" accept={f.accept} onChange={(e) => set(e.currentTarget.files?.[0] ?? "")} />;
+      return <input {...common} class="file" type="file" accept={f.accept} multiple={f.multiple}
+        onChange={({ currentTarget: { files } }) => set((f.multiple === true ? files : files?.[0]) ?? "")} />;
     default:
       return null;
   }

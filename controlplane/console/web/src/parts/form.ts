@@ -26,12 +26,12 @@ export type FormField = {
   | { readonly kind: "text" | "lines" | "password" | "new-password"; readonly initial?: string; readonly placeholder?: string }
   | { readonly kind: "number"; readonly initial?: number; readonly min?: number; readonly max?: number; readonly step?: number | "any" }
   | { readonly kind: "check"; readonly initial?: boolean }
-  | { readonly kind: "file"; readonly accept?: string }
+  | { readonly kind: "file"; readonly accept?: string; readonly multiple?: boolean }
   | ({ readonly kind: "select"; readonly initial?: string } & Choices)
   | ({ readonly kind: "several"; readonly initial?: readonly string[] } & Choices)
 );
 
-export type Value = string | boolean | readonly string[] | File;
+export type Value = string | boolean | readonly string[] | File | FileList;
 
 /** What has been entered in a form, by field name. */
 export class Values {
@@ -55,6 +55,10 @@ export class Values {
   list(name: string): readonly string[] {
     const v = this.all[name];
     return Array.isArray(v) ? (v as readonly string[]) : [];
+  }
+  files(name: string): File[] {
+    const v = this.all[name];
+    return v instanceof FileList ? Array.from(v) : [];
   }
   file(name: string): File | null {
     const v = this.all[name];

@@ -1,0 +1,1 @@
+function i(t,e){return e===void 0?"":Array.isArray(e)?e.map(r=>i(t,r)).join(""):typeof e!="object"?`<${t}>${String(e).replace(/[<>&\r]/g,r=>`&#${r.charCodeAt(0)};`)}</${t}>`:`<${t}>${Object.entries(e).map(([r,n])=>i(r,n)).join("")}</${t}>`}var s=t=>Object.fromEntries(t.list().map(({name:e})=>[e,t.all(e).map(r=>r.list().length===0?r.text():s(r))]));export{i as a,s as b};

@@ -1,0 +1,94 @@
+/** Files that this tab sends to buckets, one after another. An upload continues while another page is open. */
+import { useEffect, useReducer } from "preact/hooks";
+import { bucketWords as w } from "../words/buckets.ts";
+import { failure } from "./api.ts";
+import { cloud } from "./cloud.ts";
+import { s3, s3Path, type Query } from "./s3.ts";
+import { element, type Members } from "./xml-request.ts";
+
+/** The server reads a refused request of this size to its end, so that the browser sees the reason. */
+const partSize = 32 << 20, maxParts = 10_000;
+
+const uploads = new Set<ObjectUpload>();
+const watchers = new Set<() => void>();
+const changed = (): void => watchers.forEach((f) => f());
+let queue = Promise.resolve();
+
+addEventListener("beforeunload", (e) => {
+  if ([...uploads].some((u) => u.failure === null)) e.preventDefault();
+});
+
+export function useObjectUploads(): readonly ObjectUpload[] {
+  const [, redraw] = useReducer((n: number, _: void) => n + 1, 0);
+  useEffect(() => {
+    const f = (): void => redraw();
+    watchers.add(f);
+    return () => void watchers.delete(f);
+  }, []);
+  return [...uploads];
+}
+
+export class ObjectUpload {
+  sent = 0;
+  /** Null while the upload waits or runs. */
+  failure: unknown = null;
+  private request: XMLHttpRequest | null = null;
+
+  constructor(readonly path: string, readonly file: File) {}
+
+  start(): void {
+    uploads.add(this);
+    changed();
+    queue = queue.then(async () => {
+      if (!uploads.has(this)) return;
+      await (this.file.size > partSize ? this.sendParts() : this.put(this.file, {})).then(() => uploads.delete(this), (e: unknown) => (this.failure = e));
+      changed();
+      cloud.refresh();
+    });
+  }
+
+  /** Cancels the upload, or dismisses its failure. */
+  remove(): void {
+    uploads.delete(this);
+    this.request?.abort();
+    changed();
+  }
+
+  private async sendParts(): Promise<void> {
+    const uploadId = (await s3("POST", this.path, { uploads: "" }, "", this.file.type)).text("UploadId");
+    const size = Math.max(partSize, Math.ceil(this.file.size / maxParts)), Part: Members[] = [];
+    try {
+      for (let at = 0; at < this.file.size; at += size) {
+        const partNumber = String(Part.length + 1);
+        this.sent = at;
+        Part.push({ PartNumber: partNumber, ETag: await this.put(this.file.slice(at, at + size), { uploadId, partNumber }) });
+      }
+      await s3("POST", this.path, { uploadId }, element("CompleteMultipartUpload", { Part }));
+    } catch (e) {
+      await s3("DELETE", this.path, { uploadId }).catch(() => {}); // the first failure is the one to show
+      throw e;
+    }
+  }
+
+  /** Returns the ETag. fetch would not report the progress. */
+  private put(data: Blob, query: Query): Promise<string> {
+    return new Promise((resolve, reject) => {
+      const request = (this.request = new XMLHttpRequest()), before = this.sent;
+      const broke = (): void => reject(new Error(w.uploadBroke));
+      if (!uploads.has(this)) return broke();
+      request.upload.onprogress = (e) => {
+        this.sent = before + e.loaded;
+        changed();
+      };
+      request.onerror = request.onabort = broke;
+      request.onload = () => {
+        if (request.status === 200) resolve(request.getResponseHeader("ETag") ?? "");
+        else failure(new Response(request.responseText, request)).then(reject, reject);
+      };
+      request.open("POST", `/console/${s3Path(this.path, query)}`);
+      request.setRequestHeader("X-Mica-Console", "1");
+      request.setRequestHeader("X-Mica-Method", "PUT");
+      request.send(data);
+    });
+  }
+}

@@ -1,0 +1,88 @@
+/** Forms that change a bucket's settings. S3 replaces all rules or tags at once, so each change reads them again first. */
+import type { Node } from "../data/api.ts";
+import { putSetting, report, s3, setting, settingText } from "../data/s3.ts";
+import { membersOf, type Members } from "../data/xml-request.ts";
+import { choicesOf, type Form, type FormField } from "../parts/form.ts";
+import { bucketWords as w } from "../words/buckets.ts";
+import { tagWords } from "../words/tags.ts";
+
+export const editVersioning = (bucket: string): Form => ({
+  action: w.editVersioning, text: w.versioningHelp,
+  fields: [{ kind: "select", name: "status", label: w.versioning, choices: choicesOf(["Enabled", "Suspended"]) }],
+  run: async (v) => {
+    await putSetting(bucket, "versioning", "VersioningConfiguration", { Status: v.text("status") });
+    report("put-bucket-versioning", { bucket, "versioning-configuration": `Status=${v.text("status")}` });
+  },
+});
+
+export async function editBlock(bucket: string): Promise<Form> {
+  const old = await setting(bucket, "publicAccessBlock");
+  return {
+    action: w.editBlock, text: w.blockHelp,
+    fields: Object.entries(w.blocks).map(([name, label]) => ({ kind: "check", name, label, initial: old.text(name) === "true" })),
+    run: async (v) => {
+      const block = Object.fromEntries(Object.keys(w.blocks).map((name) => [name, v.checked(name)]));
+      await putSetting(bucket, "publicAccessBlock", "PublicAccessBlockConfiguration", block);
+      report("put-public-access-block", { bucket, "public-access-block-configuration": JSON.stringify(block) });
+    },
+  };
+}
+
+export const editPolicy = async (bucket: string): Promise<Form> => ({
+  action: w.editPolicy,
+  fields: [{ kind: "lines", name: "policy", label: w.document, help: w.policyHelp, optional: true, initial: await settingText(bucket, "policy") }],
+  run: async (v) => {
+    const policy = v.text("policy");
+    await s3(policy === "" ? "DELETE" : "PUT", bucket, { policy: "" }, policy, "application/json");
+    if (policy === "") report("delete-bucket-policy", { bucket });
+    else report("put-bucket-policy", { bucket, policy });
+  },
+});
+
+export const rulesOf = async (bucket: string): Promise<Node[]> => (await setting(bucket, "lifecycle")).all("Rule");
+
+async function putRules(bucket: string, Rule: readonly Members[]): Promise<void> {
+  if (Rule.length === 0) return s3("DELETE", bucket, { lifecycle: "" }).then(() => report("delete-bucket-lifecycle", { bucket }));
+  await putSetting(bucket, "lifecycle", "LifecycleConfiguration", { Rule });
+  report("put-bucket-lifecycle-configuration", { bucket, "lifecycle-configuration": "file://rules.json" });
+}
+
+export const deleteRule = async (bucket: string, id: string): Promise<void> =>
+  putRules(bucket, (await rulesOf(bucket)).filter((r) => r.text("ID") !== id).map(membersOf));
+
+export const setRuleStatus = async (bucket: string, id: string, Status: string): Promise<void> =>
+  putRules(bucket, (await rulesOf(bucket)).map((r) => (r.text("ID") === id ? { ...membersOf(r), Status } : membersOf(r))));
+
+const daysField = (name: string, label: string): FormField => ({ kind: "number", name, label, min: 1, optional: true });
+
+export const addRule = (bucket: string): Form => ({
+  action: w.addRule, text: w.ruleHelp,
+  fields: [
+    { kind: "text", name: "id", label: w.name }, { kind: "text", name: "prefix", label: w.prefix, help: w.prefixHelp, optional: true },
+    daysField("Days", w.days), daysField("NoncurrentDays", w.noncurrentDays), daysField("DaysAfterInitiation", w.uploadDays),
+  ],
+  run: async (v) => {
+    const after = (name: string): Members | undefined => (v.number(name) > 0 ? { [name]: v.number(name) } : undefined);
+    await putRules(bucket, [...(await rulesOf(bucket)).map(membersOf), {
+      ID: v.text("id"), Status: "Enabled", Filter: { Prefix: v.raw("prefix") },
+      Expiration: after("Days"), NoncurrentVersionExpiration: after("NoncurrentDays"), AbortIncompleteMultipartUpload: after("DaysAfterInitiation"),
+    }]);
+  },
+});
+
+export const tagsOf = async (bucket: string): Promise<{ Key: string; Value: string }[]> =>
+  (await setting(bucket, "tagging")).list("TagSet").map((t) => ({ Key: t.text("Key"), Value: t.text("Value") }));
+
+/** A null value deletes the tag. */
+export async function changeTag(bucket: string, Key: string, Value: string | null): Promise<void> {
+  const tags = [...(await tagsOf(bucket)).filter((t) => t.Key !== Key), ...(Value === null ? [] : [{ Key, Value }])];
+  if (tags.length === 0) return s3("DELETE", bucket, { tagging: "" }).then(() => report("delete-bucket-tagging", { bucket }));
+  await putSetting(bucket, "tagging", "Tagging", { TagSet: { Tag: tags } });
+  report("put-bucket-tagging", { bucket, tagging: JSON.stringify({ TagSet: tags }) });
+}
+
+export const setTag = (bucket: string): Form => ({
+  action: tagWords.set,
+  fields: [{ kind: "text", name: "key", label: tagWords.key }, { kind: "text", name: "value", label: tagWords.value, optional: true }],
+  run: (v) => changeTag(bucket, v.text("key"), v.text("value")),
+});

@@ -1,0 +1,42 @@
+/** Forms that create a bucket, and upload and share objects. */
+import { ObjectUpload } from "../data/s3-uploads.ts";
+import { report, s3, shareLink, type Stored } from "../data/s3.ts";
+import { element } from "../data/xml-request.ts";
+import type { Form } from "../parts/form.ts";
+import { Command } from "../parts/parts.tsx";
+import { bucketWords as w } from "../words/buckets.ts";
+
+export const createBucket: Form = {
+  action: w.create, regional: true,
+  fields: [{ kind: "text", name: "name", label: w.name, help: w.nameHelp }],
+  run: async (v) => {
+    const bucket = v.text("name");
+    if (!/^[^/]+$/.test(bucket)) throw new Error(w.nameHelp); // with a slash, the request would write an object
+    await s3("PUT", bucket, {}, element("CreateBucketConfiguration", { LocationConstraint: v.region }));
+    report("create-bucket", { bucket, "create-bucket-configuration": `LocationConstraint=${v.region}` });
+  },
+};
+
+export const uploadFiles = (bucket: string, folder: string): Form => ({
+  action: w.upload, text: w.uploadHelp,
+  fields: [
+    { kind: "file", name: "files", label: w.files, multiple: true },
+    { kind: "text", name: "folder", label: w.folder, help: w.folderHelp, optional: true, initial: folder },
+  ],
+  run: async (v) => {
+    for (const file of v.files("files")) {
+      const key = v.raw("folder").replace(/[^/]$/, "$&/") + file.name;
+      new ObjectUpload(`${bucket}/${key}`, file).start();
+      report("put-object", { bucket, key, body: file.name });
+    }
+  },
+});
+
+export const shareObject = (o: Stored): Form => ({
+  action: w.createLink, text: w.shareHelp,
+  fields: [{ kind: "number", name: "minutes", label: w.minutes, initial: 60, min: 1, max: 720 }],
+  run: async (v, work) => {
+    const { url, ends } = await shareLink(o, v.number("minutes") * 60);
+    work.show(<><p>{w.linkEnds(ends)}</p><Command text={url} /></>);
+  },
+});

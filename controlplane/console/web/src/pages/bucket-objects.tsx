@@ -1,0 +1,90 @@
+/** The objects or versions with a prefix, a page at a time. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { Node } from "../data/api.ts";
+import { deleteObject, download, listPage, type Query } from "../data/s3.ts";
+import { shareObject, uploadFiles } from "../forms/buckets.tsx";
+import { Called, Id, Link, When } from "../parts/cells.tsx";
+import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { go } from "../parts/route.ts";
+import { since, words } from "../words.ts";
+import { bucketWords as w, bytes } from "../words/buckets.ts";
+
+interface Place { readonly bucket: string; readonly tab: string; readonly prefix: string }
+
+export const addressOf = ({ bucket, tab, prefix }: Place): string =>
+  `/buckets/${bucket}${tab && `/${tab}`}${prefix && `?${new URLSearchParams({ prefix })}`}`;
+
+const folderOf = (prefix: string): string => prefix.slice(0, prefix.lastIndexOf("/") + 1);
+const nameIn = (at: Place, key: string): string => key.slice(folderOf(at.prefix).length) || key;
+
+function objectRow(at: Place, node: Node): Thing {
+  const key = node.text("Key"), version = node.text("VersionId"), o = { bucket: at.bucket, key, version };
+  const marker = node.name === "DeleteMarker", size = marker ? "" : bytes(Number(node.text("Size"))), modified = new Date(node.text("LastModified"));
+  const state = marker ? w.marker : version === "" ? "" : node.text("IsLatest") === "true" ? w.current : w.noncurrent;
+  const sure = marker ? w.markerGoes(key) : version === "" ? w.objectGoes(key) : w.versionGoes(key, version);
+  const reads = [{ name: w.download, singleRow: true, run: () => download(o) }, formDeed(w.share, () => shareObject(o))];
+  const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
+  return {
+    id: `${key} ${version}`, deeds: [...(marker ? [] : reads), { name: words.lists.delete, sure, run: () => deleteObject(o) }],
+    cells: [<Called name={nameIn(at, key)} id={summary} />, size, <When at={modified} />, state, <Id of={version} />],
+  };
+}
+
+const folderRow = (at: Place, prefix: string): Thing =>
+  ({ id: prefix, deeds: [], cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""] });
+
+/** S3 lists versions and delete markers separately. */
+function byKeyAndAge(a: Node, b: Node): number {
+  if (a.text("Key") !== b.text("Key")) return a.text("Key") < b.text("Key") ? -1 : 1;
+  return Date.parse(b.text("LastModified")) - Date.parse(a.text("LastModified"));
+}
+
+function Location(at: Place): VNode {
+  const [typed, setTyped] = useState(at.prefix);
+  const folders = at.prefix.split("/").slice(0, -1).map((name) => `${name}/`);
+  const search = (e: SubmitEvent): void => {
+    e.preventDefault();
+    go(addressOf({ ...at, prefix: typed }));
+  };
+  return (
+    <div class="row wrap">
+      <nav class="row wrap" aria-label={w.location}>
+        {[`${at.bucket}/`, ...folders].map((name, n) => <Link to={addressOf({ ...at, prefix: folders.slice(0, n).join("") })} name={name} />)}
+      </nav>
+      <form class="row push" onSubmit={search}>
+        <input class="input narrow" aria-label={w.prefix} placeholder={w.prefix} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
+        <button class="btn small">{w.search}</button>
+      </form>
+    </div>
+  );
+}
+
+const allColumns = [[w.name], [w.size, "p2"], [w.modified, "p2"], [w.state, "p2"], [w.version, "p3"]] as const;
+
+export function BucketObjects(at: Place): VNode {
+  const [n, setPage] = useState(0);
+  const [starts, setStarts] = useState<Readonly<Record<number, Query | null>>>({});
+  const versions = at.tab === "versions", columns = allColumns.slice(0, versions ? undefined : 3), hasNext = (starts[n + 1] ?? null) !== null;
+  const load = async (): Promise<Thing[]> => {
+    const { page, next } = await listPage(at.bucket, at.prefix, versions, starts[n] ?? {});
+    setStarts((known) => ({ ...known, [n + 1]: next }));
+    const objects = ["Contents", "Version", "DeleteMarker"].flatMap((name) => page.all(name)).sort(byKeyAndAge);
+    const rows = [...page.all("CommonPrefixes").map((p) => folderRow(at, p.text("Prefix"))), ...objects.map((o) => objectRow(at, o))];
+    return rows.map((row) => ({ ...row, cells: row.cells.slice(0, columns.length) }));
+  };
+  return (
+    <>
+      <Location {...at} />
+      <List global key={n} title={w.tabs[versions ? "versions" : ""]} none={w.noObjects} columns={columns} load={load}
+        create={[uploadFiles(at.bucket, folderOf(at.prefix))]} />
+      {(n > 0 || hasNext) && (
+        <div class="row wrap">
+          <button class="btn small" disabled={n === 0} onClick={() => setPage(n - 1)}>{w.previous}</button>
+          <span class="quiet" role="status">{w.page(n + 1)}</span>
+          <button class="btn small" disabled={!hasNext} onClick={() => setPage(n + 1)}>{w.next}</button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,59 @@
+/** The texts of the pages for S3. */
+import { moment, plural } from "../words.ts";
+
+export function bytes(n: number): string {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(n, 1)) / 10));
+  return power === 0 ? `${n} B` : `${(n / 1024 ** power).toFixed(1)} ${"KMGT".charAt(power - 1)}iB`;
+}
+
+const days = (n: string): string => plural(Number(n), "day");
+
+export const bucketWords = {
+  title: "Your buckets", none: "No buckets. A bucket stores files that your programs read and write through the S3 API.",
+  name: "Name", nameHelp: "3 to 63 lowercase letters, digits, hyphens and dots. All accounts share one namespace.",
+  region: "Region", created: "Created", create: "Create bucket",
+  bucketGoes: (name: string): string => `The bucket ${name} and its settings will be deleted. It must not contain objects or versions.`,
+  views: "Views of the bucket", tabs: { "": "Objects", versions: "Versions", settings: "Settings" },
+
+  location: "Location", prefix: "Prefix", search: "Find by prefix", noObjects: "No objects on this page.",
+  size: "Size", modified: "Modified", version: "Version", current: "Current", noncurrent: "Noncurrent", marker: "Delete marker", state: "State",
+  previous: "Previous page", next: "Next page", page: (n: number): string => `Page ${n}`, download: "Download",
+  objectGoes: (key: string): string => `${key} will be deleted. You can recover it only if versioning is enabled.`,
+  versionGoes: (key: string, id: string): string => `Version ${id} of ${key} will be deleted permanently.`,
+  markerGoes: (key: string): string => `The delete marker of ${key} will be removed. The newest remaining version becomes current.`,
+
+  upload: "Upload", uploadHelp: "A file replaces the object with the same key. Keep this tab open until the upload ends.",
+  files: "Files", folder: "Folder", folderHelp: "The beginning of the keys, such as photos/2026/. The folder does not have to exist.",
+  uploads: "Uploads", cancel: "Cancel upload", dismiss: "Dismiss", uploadBroke: "The upload was interrupted. Try again.",
+  sent: (sent: number, size: number): string => `${bytes(sent)} of ${bytes(size)}`,
+
+  share: "Share", createLink: "Create link", minutes: "Valid for minutes",
+  shareHelp: "Anyone who has the link and can reach this server can download the object.",
+  linkEnds: (at: Date): string => `The link works until ${moment(at)}, or until you sign out.`,
+
+  versioning: "Versioning", editVersioning: "Change versioning", neverEnabled: "Not enabled",
+  versioningHelp: "Versioning keeps replaced and deleted objects, which count for your quota. Suspending it keeps the existing versions.",
+  block: "Public access block", editBlock: "Edit public access block", on: "On", off: "Off",
+  blockHelp: "If you turn off both settings for policies, a bucket policy can make objects public.",
+  blocks: {
+    BlockPublicPolicy: "Refuse public policies", RestrictPublicBuckets: "Limit a public policy to this account",
+    BlockPublicAcls: "Refuse public ACLs", IgnorePublicAcls: "Ignore public ACLs",
+  },
+  policy: "Bucket policy", editPolicy: "Edit bucket policy", document: "Policy", noPolicy: "No policy. Only this account has access.",
+  policyHelp: "A JSON policy that names principals. Leave it empty to remove the policy.",
+
+  rules: "Lifecycle rules", noRules: "No rules. Objects stay until you delete them.", addRule: "Add rule", effect: "Effect",
+  ruleHelp: "Enter at least one number of days. The rule also deletes existing objects.", prefixHelp: "Leave it empty for all objects.",
+  days: "Expire objects after days", noncurrentDays: "Delete noncurrent versions after days", uploadDays: "Abort incomplete uploads after days",
+  enable: "Enable", disable: "Disable", ruleGoes: (id: string): string => `The rule ${id} will be deleted.`,
+  ruleStarts: (id: string): string => `The rule ${id} will delete the objects that it matches.`,
+  /** By the name of the rule's element. */
+  ruleParts: {
+    Prefix: (p) => `prefix ${p}`, Tag: (t) => `tag ${t}`,
+    ObjectSizeGreaterThan: (n) => `larger than ${bytes(Number(n))}`, ObjectSizeLessThan: (n) => `smaller than ${bytes(Number(n))}`,
+    Days: (n) => `expire after ${days(n)}`, Date: (d) => `expire on ${d.slice(0, 10)}`, ExpiredObjectDeleteMarker: () => "remove expired delete markers",
+    NoncurrentDays: (n) => `delete noncurrent versions after ${days(n)}`, NewerNoncurrentVersions: (n) => `keep ${plural(Number(n), "noncurrent version")}`,
+    DaysAfterInitiation: (n) => `abort uploads after ${days(n)}`,
+  } as Readonly<Record<string, (value: string) => string>>,
+  noTags: "No tags.", tagGoes: (key: string): string => `The tag ${key} will be deleted.`,
+} as const;
