@@ -52,9 +52,9 @@ func printBackups(cmd *cobra.Command, s *backup.Status) {
 	t.Render()
 	fmt.Fprintln(out)
 	t = newTable(cmd)
-	t.AppendHeader(table.Row{"backup", "begun", "volumes", "images", "stored", "verified", "state"})
+	t.AppendHeader(table.Row{"backup", "begun", "volumes", "images", "buckets", "stored", "verified", "state"})
 	for _, b := range s.Backups {
-		t.AppendRow(table.Row{b.ID, utc(b.Begun), b.Volumes, b.Images, fmt.Sprintf("%d MiB", b.Stored>>20), utc(b.Verified), withReason(b.State, strings.Join(b.Reasons, "\n"))})
+		t.AppendRow(table.Row{b.ID, utc(b.Begun), b.Volumes, b.Images, b.Buckets, fmt.Sprintf("%d MiB", b.Stored>>20), utc(b.Verified), withReason(b.State, strings.Join(b.Reasons, "\n"))})
 	}
 	t.Render()
 	fmt.Fprintf(out, "\nThe repository is %s. The servers' state was last saved there at %s.\n", s.Place, utc(s.Saved))

@@ -204,8 +204,9 @@ func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
 			running++
 		}
 	}
-	fmt.Fprintf(out, "To restore: %s, %s (%d to start) and %s. Missing: %d.\n",
-		counted(len(p.Volumes), "volume"), counted(whole, "instance"), running, counted(len(p.Images), "image"), len(p.Lost)+len(p.Unsaved))
+	fmt.Fprintf(out, "To restore: %s, %s (%d to start), %s and %s. Missing: %d.\n",
+		counted(len(p.Volumes), "volume"), counted(whole, "instance"), running, counted(len(p.Images), "image"),
+		counted(len(p.Buckets), "bucket"), len(p.Lost)+len(p.Unsaved))
 }
 
 func (r *cloudRestore) printNextSteps() {

@@ -71,7 +71,7 @@ func TestARepositoryHasOneOwner(t *testing.T) {
 		c.on(Settings{Keep: 1})
 		before, want := c.files("main"), maps.Clone(c.disks)
 
-		other := newCloud(t, c.dir, store.NewMemory())
+		other := newCloud(t, c.dir, store.NewMemory(), nil)
 		other.addHost(zoneA)
 		wantError(t, other.On(t.Context(), Settings{Place: c.place("main")}), "--take-over")
 		c.must(os.Remove(c.place("main/mica-owner.json"))) // as in a repository of an earlier release

@@ -21,6 +21,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -65,17 +66,18 @@ func simulated(t *testing.T, test func(t *testing.T, c *cloud)) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	synctest.Test(t, func(t *testing.T) {
-		c := newCloud(t, dir, store.NewMemory())
+		c := newCloud(t, dir, store.NewMemory(), nil)
 		c.addHost(zoneA)
 		test(t, c)
 	})
 }
 
-func newCloud(t *testing.T, dir string, db *store.Memory) *cloud {
+func newCloud(t *testing.T, dir string, db *store.Memory, stores objects.Stores) *cloud {
 	c := &cloud{t: t, dir: dir, db: db, events: eventbus.Wrap(db), places: map[string]*snapshot.Place{}, disks: map[string][]byte{}, images: map[string][]byte{}, failing: map[string]string{}}
 	regions := []ec2.Region{{Name: region, Zones: []ec2.Zone{{Name: zoneA, ID: "euc1-az1"}, {Name: zoneB, ID: "euc1-az2"}}}}
 	c.Service = &Service{
 		DB: c.events, Hosts: c, Log: slog.New(slog.DiscardHandler), Operator: account, Services: services.New(services.Config{EC2: ec2.Deps{Regions: regions, Types: ec2.StandardTypes()}}),
+		Objects:    stores,
 		WriteState: func(_ context.Context, w io.Writer) error { _, err := db.Snapshot().WriteTo(w); return err },
 		ReadState: func(b []byte) (store.View, error) {
 			saved, err := openSaved("", b)
@@ -167,7 +169,7 @@ func (c *cloud) addHost(zone string) string {
 	c.change(func(tx *store.Tx) error {
 		return store.Hosts.Put(tx, &model.Host{
 			ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: 64, MemoryMiB: 65536, Disks: 26, Up: true, UpChanged: tx.Now(),
-			Repository: r.ID, Features: []string{model.FeatureBackups},
+			Repository: r.ID, Features: []string{model.FeatureBackups, model.FeatureBucketBackups},
 		})
 	})
 	return id
@@ -432,7 +434,7 @@ func (c *cloud) restored(src *Source, o RestoreOptions) (*cloud, *RestorePlan) {
 	c.must(err)
 	o.Operator = account
 	c.must(plan.Apply(c.t.Context(), o))
-	return newCloud(c.t, c.dir, plan.DB()), plan
+	return newCloud(c.t, c.dir, plan.DB(), nil), plan
 }
 
 // wantDisks checks that a restore has ended with exactly these volumes.

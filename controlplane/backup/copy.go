@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -120,6 +121,7 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 			in.Keep = append(in.Keep, x.ID)
 		}
 	}
+	in.Folders = slices.AppendSeq(in.Folders, maps.Keys(neededArchives(v)))
 	for digest := range p.Images {
 		in.Folders = append(in.Folders, key.ImageFolder(digest))
 	}
@@ -129,7 +131,10 @@ func (s *Service) mirror(ctx context.Context, v store.View, p *model.BackupPlan,
 	if err := s.checkCopy(ctx, v, p, key, b, whole); err != nil {
 		return err
 	}
-	return s.pruneStates(ctx, to, key)
+	if err := s.pruneStates(ctx, to, key); err != nil {
+		return err
+	}
+	return s.pruneBuckets(ctx, to, key)
 }
 
 // checkCopy reads a backup from the second repository. A damaged part is deleted there, and copied again by the next
@@ -169,5 +174,5 @@ func (s *Service) checkCopy(ctx context.Context, v store.View, p *model.BackupPl
 			return fmt.Errorf("the copy of %s: %s", b.ID, out.Damage)
 		}
 	}
-	return nil
+	return checkCopiedBuckets(ctx, to, key, b, copied)
 }

@@ -42,7 +42,7 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 // expired returns the backups that the plan no longer keeps. It keeps
 //   - the newest Keep backups that hold data,
 //   - the newest Keep backups that are complete and undamaged,
-//   - for each existing volume, the newest backup with a usable snapshot of it, and
+//   - for each existing volume and bucket, the newest backup with a usable copy of it, and
 //   - the newest backup of all, to show its outcome.
 func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 	holding, complete, covered := 0, 0, map[string]bool{}
@@ -59,6 +59,11 @@ func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 		for _, s := range readable(r, b.ID) {
 			if v := store.Volumes.Get(r, s.Volume); holdsData(b) && s.Usable() && !covered[s.Volume] && v != nil && v.State != model.VolumeDeleting {
 				covered[s.Volume], keep = true, true
+			}
+		}
+		for id, a := range b.Buckets {
+			if now := store.Buckets.Get(r, a.Name); holdsData(b) && a.Damage == "" && !covered[id] && now != nil && now.StableID() == id {
+				covered[id], keep = true, true
 			}
 		}
 		if !keep {
@@ -109,7 +114,7 @@ func (r *runner) expire(ctx context.Context, p *model.BackupPlan) error {
 			return err
 		}
 	}
-	return nil
+	return r.pruneBuckets(ctx, r.main(p), key)
 }
 
 // dropLeftovers deletes the failed snapshots of all backups but the newest, and finds hosts for deleted snapshots.

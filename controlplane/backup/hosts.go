@@ -116,7 +116,13 @@ func (s *Service) hostCopies() bool {
 func moved(tx *store.Tx, host, to string, used *agentpb.RepositoryUsed) error {
 	for _, b := range newestFirst(tx) {
 		if slices.Contains(used.Copied, b.Repository) {
-			if err := edit(tx, store.Backups, b.ID, func(b *model.Backup) { b.Repository = to }); err != nil {
+			err := edit(tx, store.Backups, b.ID, func(b *model.Backup) {
+				if b.State == model.BackupRunning && b.Repository != to { // the host may have copied before they were written
+					b.Buckets = nil
+				}
+				b.Repository = to
+			})
+			if err != nil {
 				return err
 			}
 		}

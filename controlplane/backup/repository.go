@@ -125,6 +125,12 @@ const hostsTried = 3
 // repository take turns at checks.
 func (s *Service) anyHost(ctx context.Context, c *agentpb.RepositoryCall) (*agentpb.RepositoryResult, error) {
 	hosts, first := capable(s.DB.Stale(), c.Id), error(nil)
+	if isForBuckets(c) && len(hosts) > 0 {
+		hosts = slices.DeleteFunc(hosts, func(h *model.Host) bool { return !slices.Contains(h.Features, model.FeatureBucketBackups) })
+		if len(hosts) == 0 {
+			return nil, errOldAgents
+		}
+	}
 	if using := slices.IndexFunc(append(hosts, &model.Host{}), func(h *model.Host) bool { return h.Repository != c.Id }); c.GetCheck() != nil && using > 1 {
 		s.mu.Lock()
 		s.turn++

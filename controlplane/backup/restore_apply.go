@@ -59,6 +59,7 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		steps = append(steps, func(tx *store.Tx) error { return o.ShutOut(tx, m.ID) })
 	}
 	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
+	steps = append(steps, func(tx *store.Tx) error { return p.noteBuckets(tx, o.Trial) })
 	for some := range slices.Chunk(steps, 100) { // one update has a limited size
 		err := p.saved.DB.Update(ctx, store.Meta{Action: "RestoreBackup", Actor: "operator"}, func(tx *store.Tx) error {
 			for _, step := range some {

@@ -44,7 +44,8 @@ type RestorePlan struct {
 	Repository string
 	Volumes    []RestoredVolume
 	Instances  []RestoredInstance
-	Images     []string // digests
+	Images     []string                      // digests
+	Buckets    map[string]model.BackupBucket // by Bucket.StableID
 	// Lost is what the backups should hold and do not. Unsaved is what was created after the last backup.
 	Lost, Unsaved []string
 	// Warnings name damage that the plan avoids, and anything else that the operator should know.
@@ -57,6 +58,8 @@ type RestorePlan struct {
 	later  store.Reader      // the newest readable state if it is not the chosen one, or nil
 	damage map[string]string // by snapshot; empty for one that was checked and is good
 	reason map[string]string // by volume, why it does not come back
+
+	damagedArchives []damagedArchive
 }
 
 // RestoredVolume is a volume and the snapshot that it comes back from.
@@ -104,7 +107,7 @@ func (s *Source) Plan(ctx context.Context) (*RestorePlan, error) {
 		return nil, err
 	}
 	x.v = p.saved.DB.Stale()
-	for _, step := range []func(context.Context) error{x.chooseSnapshots, x.checkOtherSnapshots, x.checkImages} {
+	for _, step := range []func(context.Context) error{x.chooseSnapshots, x.checkOtherSnapshots, x.checkImages, x.chooseArchives} {
 		if err := step(ctx); err != nil {
 			return nil, err
 		}

@@ -14,14 +14,16 @@ import (
 type Progress struct {
 	// From is the saved state that the cloud was restored from. It is empty if the cloud was never restored.
 	From string `json:"from,omitempty"`
-	// Volumes, Instances and Images are the totals of that restore.
+	// Volumes, Instances, Images and Buckets are the totals of that restore.
 	Volumes   int `json:"volumes"`
 	Instances int `json:"instances"`
 	Images    int `json:"images"`
+	Buckets   int `json:"buckets"`
 	// VolumesLeft also counts the volumes of smaller restores.
 	VolumesLeft   int      `json:"volumes_left"`
 	InstancesLeft int      `json:"instances_left"`
 	ImagesLeft    int      `json:"images_left"`
+	BucketsLeft   int      `json:"buckets_left"`
 	Waiting       []string `json:"waiting,omitempty"` // why something does not advance
 	Missing       []string `json:"missing,omitempty"` // what does not come back
 	Done          bool     `json:"done"`
@@ -36,6 +38,7 @@ func (s *Service) Progress() Progress {
 	}
 	x := plan.Restore
 	out.From, out.Volumes, out.Instances, out.Images, out.ImagesLeft, out.Missing = x.From, x.Volumes, x.Instances, x.Images, len(x.ImagesLeft), x.Missing
+	out.Buckets, out.BucketsLeft = x.Buckets, len(x.BucketsLeft)
 	for _, volume := range restoring(v, model.RestoreUnchecked, model.RestoreClearing, model.RestoreLoading, model.RestoreFetching) {
 		if why := whyNotLoaded(v, volume); why != "" && !slices.Contains(out.Waiting, why) {
 			out.Waiting = append(out.Waiting, why)
@@ -51,9 +54,9 @@ func (s *Service) Progress() Progress {
 		out.InstancesLeft = len(awaiting(v))
 	}
 	s.mu.Lock()
-	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"])
+	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"], s.waiting["buckets"])
 	s.mu.Unlock()
-	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft == 0
+	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft+out.BucketsLeft == 0
 	return out
 }
 

@@ -226,7 +226,7 @@ func (r *restorer) report(ctx context.Context) error {
 	err := r.update(ctx, "EndRestore", func(tx *store.Tx) error {
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Restore.Ended = tx.Now() })
 	})
-	counts := []any{"volumes", p.Volumes, "instances", p.Instances, "images", p.Images}
+	counts := []any{"volumes", p.Volumes, "instances", p.Instances, "images", p.Images, "buckets", p.Buckets}
 	if err == nil && len(p.Missing) == 0 {
 		r.Log.Info("restore complete: all that was backed up is back", counts...)
 	} else if err == nil {

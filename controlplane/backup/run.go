@@ -27,7 +27,7 @@ const (
 type runner struct {
 	*Service
 	stuck    time.Time            // since when the open backup has failed to advance
-	blocked  map[string]time.Time // by volume, since when it has waited for its host
+	blocked  map[string]time.Time // by volume or bucket, since when it has waited for its host or store
 	claimed  string               // the backup for which the owner of the repository was checked
 	untidy   bool                 // a backup has run since maintain was last attempted
 	tidied   string               // the newest backup when maintain last succeeded
@@ -108,6 +108,9 @@ func (r *runner) advance(ctx context.Context, p *model.BackupPlan, b *model.Back
 			return err
 		}
 		failpoint.Hit("backup.snapshots")
+		if busy, err := r.saveBuckets(ctx, p, b); busy || err != nil {
+			return err
+		}
 		if b.Rounds < maxRounds {
 			err := r.update(ctx, "ExtendBackup", func(tx *store.Tx) error {
 				return edit(tx, store.Backups, b.ID, func(b *model.Backup) { b.Cutoff, b.Rounds = tx.Now(), b.Rounds+1 })
@@ -163,13 +166,14 @@ func (r *runner) conclude(ctx context.Context, p *model.BackupPlan, id string) e
 			if b.State != model.BackupRunning {
 				return
 			}
-			b.State, b.Record, b.Images, b.Missing = model.BackupRecording, key.NameState(tx.Now(), id), stored, append(missing, lacking...)
+			b.State, b.Record, b.Images = model.BackupRecording, key.NameState(tx.Now(), id), stored
+			b.Missing = slices.Concat(missing, lacking, missingBuckets(tx, b))
 			b.Failures, b.Verified = nil, oldestCheck(tx, b, tx.Now())
 		})
 	})
 }
 
-// missingVolumes says which volumes a backup should hold and does not, and counts those that it holds.
+// missingVolumes says which volumes a backup should hold and does not, and counts the volumes and buckets that it holds.
 func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 	have := map[string]bool{}
 	for _, s := range snapshotsOf(r, id) {
@@ -186,7 +190,7 @@ func missingVolumes(r store.Reader, id string) (missing []string, held int) {
 		}
 		missing = append(missing, fmt.Sprintf("%s: %s", describe(v), b.Failures[volume].Reason))
 	}
-	return missing, len(have)
+	return missing, len(have) + len(b.Buckets)
 }
 
 // describe names a volume for people.
@@ -209,6 +213,7 @@ func fail(tx *store.Tx, id string, reasons ...string) error {
 	}
 	err := edit(tx, store.Backups, id, func(b *model.Backup) {
 		b.State, b.Ended, b.Missing, b.Record, b.Images, b.Failures = model.BackupFailed, tx.Now(), reasons, "", nil, nil
+		b.Buckets = nil
 	})
 	if err != nil {
 		return err

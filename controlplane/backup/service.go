@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -43,6 +44,9 @@ type Service struct {
 	Placement scheduler.Policy
 	// Services has EC2's actions, for restoring an instance as a copy.
 	Services *kit.Env
+	// Objects reaches the buckets. ExternalStore says that they are not in a directory.
+	Objects       objects.Stores
+	ExternalStore bool
 	// WriteState writes what a restore begins with, and ReadState reads the rows of that again.
 	WriteState func(ctx context.Context, w io.Writer) error
 	ReadState  func(saved []byte) (store.View, error)
@@ -75,6 +79,7 @@ func (s *Service) Run(ctx context.Context) {
 		{"copy", s.copyDue, time.Hour},
 		{"restore", (&restorer{Service: s}).step, 5 * time.Second},
 		{"restore images", s.fetchImages, 5 * time.Second},
+		{"restore buckets", s.restoreBuckets, 5 * time.Second},
 		{"ownership", (&heir{Service: s}).step, time.Minute},
 		{"problems", (&announcer{Service: s}).step, 30 * time.Second},
 	} {

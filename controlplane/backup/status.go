@@ -39,6 +39,7 @@ type View struct {
 	Verified time.Time `json:"verified,omitzero"`
 	Volumes  int       `json:"volumes"`
 	Images   int       `json:"images"`
+	Buckets  int       `json:"buckets"`
 	Stored   int64     `json:"stored"`
 	Reasons  []string  `json:"reasons,omitempty"`
 }
@@ -69,6 +70,9 @@ func ViewOf(r store.Reader, b *model.Backup) View {
 	out := View{ID: b.ID, State: string(b.State), Begun: b.Begun, Verified: b.Verified, Images: len(b.Images), Reasons: b.Missing}
 	for _, s := range snapshotsOf(r, b.ID) {
 		out.Volumes, out.Stored = out.Volumes+1, out.Stored+s.Stored
+	}
+	for _, a := range b.Buckets {
+		out.Buckets, out.Stored = out.Buckets+1, out.Stored+a.Stored
 	}
 	if p := Plan(r); holdsData(b) && p != nil && b.Repository != p.Repository {
 		out.State, out.Reasons = "lost", []string{"it is not in the repository at " + p.Place}

@@ -143,6 +143,11 @@ func oldestCheck(r store.Reader, b *model.Backup, now time.Time) time.Time {
 			times = append(times, image.Verified)
 		}
 	}
+	for _, a := range b.Buckets {
+		if a.Damage == "" {
+			times = append(times, a.Verified)
+		}
+	}
 	return slices.MinFunc(times, time.Time.Compare)
 }
 
@@ -175,6 +180,7 @@ type Verified struct {
 	Backups   []string `json:"backups,omitempty"`
 	Snapshots int      `json:"snapshots"`
 	Images    int      `json:"images"`
+	Buckets   int      `json:"buckets"`
 	Bytes     int64    `json:"bytes"` // that were read or compared
 	Damage    []string `json:"damage,omitempty"`
 }
@@ -191,7 +197,7 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 	if err != nil {
 		return nil, err
 	}
-	out, begun := &Verified{Backups: []string{b.ID}, Images: len(b.Images)}, time.Now()
+	out, begun := &Verified{Backups: []string{b.ID}, Images: len(b.Images), Buckets: len(b.Buckets)}, time.Now()
 	var keyless error
 	if b.Record != "" {
 		state, damage, err := s.main(p).readState(ctx, key, b.Record)
@@ -221,6 +227,13 @@ func (s *Service) verifyBackup(ctx context.Context, p *model.BackupPlan, b *mode
 			return nil, err
 		}
 		out.add("image "+digest[:min(12, len(digest))], found)
+	}
+	for id, a := range b.Buckets {
+		found, err := s.checkBucket(ctx, p, b.ID, id, since)
+		if err != nil {
+			return nil, err
+		}
+		out.add("bucket "+a.Name, found)
 	}
 	return out, errors.Join(keyless, s.update(ctx, "VerifyBackup", func(tx *store.Tx) error {
 		err := edit(tx, store.Backups, b.ID, func(b *model.Backup) {
@@ -261,6 +274,7 @@ func (s *Service) Verify(ctx context.Context, what string) (*Verified, error) {
 		}
 		out.Backups, out.Damage = append(out.Backups, b.ID), append(out.Damage, one.Damage...)
 		out.Snapshots, out.Images, out.Bytes = out.Snapshots+one.Snapshots, max(out.Images, one.Images), out.Bytes+one.Bytes
+		out.Buckets = max(out.Buckets, one.Buckets)
 	}
 	switch {
 	case len(out.Backups) == 0 && (what == "" || what == "all"):

@@ -44,10 +44,11 @@ type ChunkSigning struct {
 	Time   time.Time
 }
 
-// Identity is a version's ID and time.
+// Identity is a version's ID, time and ETag.
 type Identity struct {
 	Version  string
 	Modified time.Time
+	ETag     string
 }
 
 // NullVersion is the ID of a version that was written while versioning was not enabled.

@@ -38,6 +38,17 @@ func (c Caller) Call(ctx context.Context, call *agentpb.RepositoryCall) (*agentp
 		if out.Sealed, err = r.SealedState(ctx, op.GetState); errors.Is(err, repository.ErrNotFound) {
 			out.Damage, err = "its file is missing", r.Reach(ctx)
 		}
+	case *agentpb.RepositoryCall_GetBlob:
+		out.Sealed, err = r.ArchiveBlob(ctx, op.GetBlob.Folder, op.GetBlob.Name)
+		if damaged, ok := errors.AsType[*repository.DamagedError](err); ok {
+			out.Damage, err = damaged.Error(), nil
+		}
+	case *agentpb.RepositoryCall_ListBlobs:
+		if op.ListBlobs.Folder == "" {
+			out.Names, err = r.ArchiveFolders(ctx)
+		} else {
+			out.Names, err = r.ArchiveBlobs(ctx, op.ListBlobs.Folder)
+		}
 	case *agentpb.RepositoryCall_Check_:
 		err = check(ctx, r, call.Owner, op.Check, out)
 	case *agentpb.RepositoryCall_Mirror_:
@@ -55,6 +66,10 @@ func (c Caller) change(ctx context.Context, r *repository.Repository, call *agen
 	switch op := call.Operation.(type) {
 	case *agentpb.RepositoryCall_PutState_:
 		return r.PutSealedState(ctx, op.PutState.Name, op.PutState.Sealed)
+	case *agentpb.RepositoryCall_PutBlob:
+		return r.PutArchiveBlob(ctx, op.PutBlob.Folder, op.PutBlob.Name, op.PutBlob.Sealed)
+	case *agentpb.RepositoryCall_DeleteBlobs:
+		return r.DeleteArchiveBlobs(ctx, op.DeleteBlobs.Folder, op.DeleteBlobs.Names)
 	case *agentpb.RepositoryCall_StoreImage_:
 		return c.storeImage(ctx, r, op.StoreImage, out)
 	case *agentpb.RepositoryCall_Delete_:

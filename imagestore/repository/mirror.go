@@ -36,12 +36,12 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 	return nil
 }
 
-// isOurs tells the folders of snapshots and images from others, such as lost+found.
+// isOurs tells the folders of snapshots, images and buckets from others, such as lost+found.
 func isOurs(folder string) bool {
-	return strings.HasPrefix(folder, "snap-") || strings.HasPrefix(folder, "image-")
+	return strings.HasPrefix(folder, "snap-") || strings.HasPrefix(folder, "image-") || strings.HasPrefix(folder, archivePrefix)
 }
 
-// HasSnapshots reports whether the repository holds any snapshot or image.
+// HasSnapshots reports whether the repository holds any snapshot, image or bucket.
 func (r *Repository) HasSnapshots(ctx context.Context) (bool, error) {
 	folders, err := r.Snapshots(ctx)
 	return slices.ContainsFunc(folders, isOurs), err

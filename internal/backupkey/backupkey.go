@@ -68,6 +68,14 @@ func (k Key) ImageKey() []byte { return k.derive("images") }
 // ImageFolder returns the name of an image's folder in the repository.
 func (k Key) ImageFolder(digest string) string { return "image-" + k.Mark() + "-" + digest }
 
+// BucketPrefix begins the names of the folders of this key's buckets.
+func (k Key) BucketPrefix() string { return "bucket-" + k.Mark() + "-" }
+
+// BucketFolder returns the name of a bucket's folder in the repository.
+func (k Key) BucketFolder(id string) string {
+	return k.BucketPrefix() + hex.EncodeToString(k.derive("bucket " + id)[:16])
+}
+
 // The format is that of every blob in a repository: zstd, then AES-256-GCM with the blob's name authenticated.
 const (
 	statesFolder = "mica-state/"
@@ -82,11 +90,16 @@ func (k Key) aead() cipher.AEAD {
 
 // SealState compresses and encrypts a state that is to be saved under a name.
 func (k Key) SealState(name string, state []byte) ([]byte, error) {
+	return k.Seal(statesFolder+name, state)
+}
+
+// Seal compresses and encrypts a blob that is to be stored at a path in the repository.
+func (k Key) Seal(path string, plain []byte) ([]byte, error) {
 	z, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1))
 	if err != nil {
 		return nil, err
 	}
-	return k.aead().Seal(nil, nil, z.EncodeAll(state, nil), []byte(statesFolder+name)), nil
+	return k.aead().Seal(nil, nil, z.EncodeAll(plain, nil), []byte(path)), nil
 }
 
 // ErrSealed says that a state is damaged or was sealed with another key.
@@ -94,7 +107,12 @@ var ErrSealed = errors.New("the data is damaged, or was encrypted with another k
 
 // OpenState reverses SealState.
 func (k Key) OpenState(name string, sealed []byte) ([]byte, error) {
-	packed, err := k.aead().Open(nil, nil, sealed, []byte(statesFolder+name))
+	return k.Open(statesFolder+name, sealed)
+}
+
+// Open reverses Seal.
+func (k Key) Open(path string, sealed []byte) ([]byte, error) {
+	packed, err := k.aead().Open(nil, nil, sealed, []byte(path))
 	if err != nil {
 		return nil, ErrSealed
 	}

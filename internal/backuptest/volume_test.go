@@ -43,15 +43,15 @@ type disk struct {
 // disks are the volumes of a cloud at one time, by their ids. Their Blocks are replaced, never changed.
 type disks map[string]disk
 
-// ebs makes a call of the EBS direct API that must succeed.
-func (m *machine) ebs(method, path string, body []byte, headers ...string) []byte {
+// rest sends a signed request to a REST service.
+func (m *machine) rest(service, method, path string, body []byte, headers ...string) []byte {
 	m.t.Helper()
 	req, err := http.NewRequestWithContext(m.t.Context(), method, "http://"+m.api()+path, bytes.NewReader(body))
 	must(m.t, err)
 	for pair := range slices.Chunk(headers, 2) {
 		req.Header.Set(pair[0], pair[1])
 	}
-	must(m.t, signer("ebs").Sign(req, body, time.Now()))
+	must(m.t, signer(service).Sign(req, body, time.Now()))
 	resp, err := client.Do(req)
 	must(m.t, err)
 	defer resp.Body.Close()
@@ -68,13 +68,13 @@ func (m *machine) newVolume(d disk) string {
 	m.t.Helper()
 	var upload struct{ SnapshotId string }
 	start := fmt.Appendf(nil, `{"VolumeSize": 1, "Encrypted": %t}`, d.Encrypted)
-	must(m.t, json.Unmarshal(m.ebs(http.MethodPost, "/snapshots", start, "Content-Type", "application/json"), &upload))
+	must(m.t, json.Unmarshal(m.rest("ebs", http.MethodPost, "/snapshots", start, "Content-Type", "application/json"), &upload))
 	for index, name := range d.Blocks {
 		sum := sha256.Sum256(blockOf(name))
-		m.ebs(http.MethodPut, fmt.Sprintf("/snapshots/%s/blocks/%d", upload.SnapshotId, index), blockOf(name), "x-amz-Data-Length", strconv.Itoa(blockSize),
+		m.rest("ebs", http.MethodPut, fmt.Sprintf("/snapshots/%s/blocks/%d", upload.SnapshotId, index), blockOf(name), "x-amz-Data-Length", strconv.Itoa(blockSize),
 			"x-amz-Checksum", base64.StdEncoding.EncodeToString(sum[:]), "x-amz-Checksum-Algorithm", "SHA256")
 	}
-	m.ebs(http.MethodPost, "/snapshots/completion/"+upload.SnapshotId, nil, "x-amz-ChangedBlocksCount", strconv.Itoa(len(d.Blocks)))
+	m.rest("ebs", http.MethodPost, "/snapshots/completion/"+upload.SnapshotId, nil, "x-amz-ChangedBlocksCount", strconv.Itoa(len(d.Blocks)))
 	m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", upload.SnapshotId)
 	volume := member(m.ec2("CreateVolume", "AvailabilityZone", zoneA, "SnapshotId", upload.SnapshotId), "volumeId")
 	m.until("<status>available<", "DescribeVolumes", "VolumeId.1", volume)
@@ -140,12 +140,12 @@ func (m *machine) wantSnapshot(snapshot string, want content) {
 			BlockToken string
 		}
 	}
-	must(m.t, json.Unmarshal(m.ebs(http.MethodGet, "/snapshots/"+snapshot+"/blocks", nil), &list))
+	must(m.t, json.Unmarshal(m.rest("ebs", http.MethodGet, "/snapshots/"+snapshot+"/blocks", nil), &list))
 	if len(list.Blocks) != len(want) {
 		m.t.Fatalf("%s has %d blocks, want %d", snapshot, len(list.Blocks), len(want))
 	}
 	for _, b := range list.Blocks {
-		got := m.ebs(http.MethodGet, fmt.Sprintf("/snapshots/%s/blocks/%d?blockToken=%s", snapshot, b.BlockIndex, url.QueryEscape(b.BlockToken)), nil)
+		got := m.rest("ebs", http.MethodGet, fmt.Sprintf("/snapshots/%s/blocks/%d?blockToken=%s", snapshot, b.BlockIndex, url.QueryEscape(b.BlockToken)), nil)
 		if !bytes.Equal(got, blockOf(want[b.BlockIndex])) {
 			m.t.Fatalf("block %d of %s has the wrong content", b.BlockIndex, snapshot)
 		}

@@ -9746,6 +9746,10 @@ type RepositoryCall struct {
 	//	*RepositoryCall_Check_
 	//	*RepositoryCall_StoreImage_
 	//	*RepositoryCall_Mirror_
+	//	*RepositoryCall_PutBlob
+	//	*RepositoryCall_GetBlob
+	//	*RepositoryCall_ListBlobs
+	//	*RepositoryCall_DeleteBlobs
 	Operation     isRepositoryCall_Operation `protobuf_oneof:"operation"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -9881,6 +9885,42 @@ func (x *RepositoryCall) GetMirror() *RepositoryCall_Mirror {
 	return nil
 }
 
+func (x *RepositoryCall) GetPutBlob() *RepositoryCall_Blob {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_PutBlob); ok {
+			return x.PutBlob
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetGetBlob() *RepositoryCall_Blob {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_GetBlob); ok {
+			return x.GetBlob
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetListBlobs() *RepositoryCall_Blobs {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_ListBlobs); ok {
+			return x.ListBlobs
+		}
+	}
+	return nil
+}
+
+func (x *RepositoryCall) GetDeleteBlobs() *RepositoryCall_Blobs {
+	if x != nil {
+		if x, ok := x.Operation.(*RepositoryCall_DeleteBlobs); ok {
+			return x.DeleteBlobs
+		}
+	}
+	return nil
+}
+
 type isRepositoryCall_Operation interface {
 	isRepositoryCall_Operation()
 }
@@ -9917,6 +9957,23 @@ type RepositoryCall_Mirror_ struct {
 	Mirror *RepositoryCall_Mirror `protobuf:"bytes,11,opt,name=mirror,proto3,oneof"`
 }
 
+type RepositoryCall_PutBlob struct {
+	// These need the host feature bucket-backups.
+	PutBlob *RepositoryCall_Blob `protobuf:"bytes,12,opt,name=put_blob,json=putBlob,proto3,oneof"`
+}
+
+type RepositoryCall_GetBlob struct {
+	GetBlob *RepositoryCall_Blob `protobuf:"bytes,13,opt,name=get_blob,json=getBlob,proto3,oneof"`
+}
+
+type RepositoryCall_ListBlobs struct {
+	ListBlobs *RepositoryCall_Blobs `protobuf:"bytes,14,opt,name=list_blobs,json=listBlobs,proto3,oneof"` // without a folder, it lists the folders of buckets
+}
+
+type RepositoryCall_DeleteBlobs struct {
+	DeleteBlobs *RepositoryCall_Blobs `protobuf:"bytes,15,opt,name=delete_blobs,json=deleteBlobs,proto3,oneof"`
+}
+
 func (*RepositoryCall_Inspect_) isRepositoryCall_Operation() {}
 
 func (*RepositoryCall_Claim_) isRepositoryCall_Operation() {}
@@ -9933,6 +9990,14 @@ func (*RepositoryCall_StoreImage_) isRepositoryCall_Operation() {}
 
 func (*RepositoryCall_Mirror_) isRepositoryCall_Operation() {}
 
+func (*RepositoryCall_PutBlob) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_GetBlob) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_ListBlobs) isRepositoryCall_Operation() {}
+
+func (*RepositoryCall_DeleteBlobs) isRepositoryCall_Operation() {}
+
 type RepositoryResult struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
 	Id           string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -9941,9 +10006,10 @@ type RepositoryResult struct {
 	HasSnapshots bool                   `protobuf:"varint,4,opt,name=has_snapshots,json=hasSnapshots,proto3" json:"has_snapshots,omitempty"`
 	Sealed       []byte                 `protobuf:"bytes,5,opt,name=sealed,proto3" json:"sealed,omitempty"`
 	// damage says what is missing or altered. Other failures are errors of the command.
-	Damage        string `protobuf:"bytes,6,opt,name=damage,proto3" json:"damage,omitempty"`
-	Read          int64  `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`       // bytes
-	Skipped       bool   `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"` // some blocks were listed and not read
+	Damage        string   `protobuf:"bytes,6,opt,name=damage,proto3" json:"damage,omitempty"`
+	Read          int64    `protobuf:"varint,7,opt,name=read,proto3" json:"read,omitempty"`       // bytes
+	Skipped       bool     `protobuf:"varint,8,opt,name=skipped,proto3" json:"skipped,omitempty"` // some blocks were listed and not read
+	Names         []string `protobuf:"bytes,9,rep,name=names,proto3" json:"names,omitempty"`      // of list_blobs
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10032,6 +10098,13 @@ func (x *RepositoryResult) GetSkipped() bool {
 		return x.Skipped
 	}
 	return false
+}
+
+func (x *RepositoryResult) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
 }
 
 // SetAside has the host rename the files or Ceph images that it holds of volumes which are not assigned to it. The
@@ -13186,6 +13259,119 @@ func (x *HostLoad_Guest) GetMemoryMib() int64 {
 	return 0
 }
 
+// Blob is a part of a bucket's backup. The server seals it.
+type RepositoryCall_Blob struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Sealed        []byte                 `protobuf:"bytes,3,opt,name=sealed,proto3" json:"sealed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Blob) Reset() {
+	*x = RepositoryCall_Blob{}
+	mi := &file_agent_proto_msgTypes[154]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Blob) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Blob) ProtoMessage() {}
+
+func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[154]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{97, 0}
+}
+
+func (x *RepositoryCall_Blob) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Blob) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Blob) GetSealed() []byte {
+	if x != nil {
+		return x.Sealed
+	}
+	return nil
+}
+
+type RepositoryCall_Blobs struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Folder        string                 `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
+	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RepositoryCall_Blobs) Reset() {
+	*x = RepositoryCall_Blobs{}
+	mi := &file_agent_proto_msgTypes[155]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RepositoryCall_Blobs) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RepositoryCall_Blobs) ProtoMessage() {}
+
+func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[155]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
+func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{97, 1}
+}
+
+func (x *RepositoryCall_Blobs) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+func (x *RepositoryCall_Blobs) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
 // Inspect returns the id, the owner and the names of the saved states.
 type RepositoryCall_Inspect struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -13197,7 +13383,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13209,7 +13395,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13222,7 +13408,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 0}
+	return file_agent_proto_rawDescGZIP(), []int{97, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -13249,7 +13435,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13261,7 +13447,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13274,7 +13460,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 1}
+	return file_agent_proto_rawDescGZIP(), []int{97, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -13294,7 +13480,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13306,7 +13492,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13319,7 +13505,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 2}
+	return file_agent_proto_rawDescGZIP(), []int{97, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -13346,7 +13532,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13358,7 +13544,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13371,7 +13557,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 3}
+	return file_agent_proto_rawDescGZIP(), []int{97, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -13402,7 +13588,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13414,7 +13600,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13427,7 +13613,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 4}
+	return file_agent_proto_rawDescGZIP(), []int{97, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -13478,7 +13664,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13490,7 +13676,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13503,7 +13689,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 5}
+	return file_agent_proto_rawDescGZIP(), []int{97, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -13547,7 +13733,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13559,7 +13745,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13572,7 +13758,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97, 6}
+	return file_agent_proto_rawDescGZIP(), []int{97, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -14655,7 +14841,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04left\x18\x02 \x03(\v2'.mica.agent.v1.RepositoryUsed.LeftEntryR\x04left\x1a7\n" +
 	"\tLeftEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xde\b\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf3\v\n" +
 	"\x0eRepositoryCall\x12\x14\n" +
 	"\x05place\x18\x01 \x01(\tR\x05place\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
@@ -14669,7 +14855,19 @@ const file_agent_proto_rawDesc = "" +
 	"\vstore_image\x18\n" +
 	" \x01(\v2(.mica.agent.v1.RepositoryCall.StoreImageH\x00R\n" +
 	"storeImage\x12>\n" +
-	"\x06mirror\x18\v \x01(\v2$.mica.agent.v1.RepositoryCall.MirrorH\x00R\x06mirror\x1a?\n" +
+	"\x06mirror\x18\v \x01(\v2$.mica.agent.v1.RepositoryCall.MirrorH\x00R\x06mirror\x12?\n" +
+	"\bput_blob\x18\f \x01(\v2\".mica.agent.v1.RepositoryCall.BlobH\x00R\aputBlob\x12?\n" +
+	"\bget_blob\x18\r \x01(\v2\".mica.agent.v1.RepositoryCall.BlobH\x00R\agetBlob\x12D\n" +
+	"\n" +
+	"list_blobs\x18\x0e \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\tlistBlobs\x12H\n" +
+	"\fdelete_blobs\x18\x0f \x01(\v2#.mica.agent.v1.RepositoryCall.BlobsH\x00R\vdeleteBlobs\x1aJ\n" +
+	"\x04Blob\x12\x16\n" +
+	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06sealed\x18\x03 \x01(\fR\x06sealed\x1a5\n" +
+	"\x05Blobs\x12\x16\n" +
+	"\x06folder\x18\x01 \x01(\tR\x06folder\x12\x14\n" +
+	"\x05names\x18\x02 \x03(\tR\x05names\x1a?\n" +
 	"\aInspect\x12\x16\n" +
 	"\x06create\x18\x01 \x01(\bR\x06create\x12\x1c\n" +
 	"\tsnapshots\x18\x02 \x01(\bR\tsnapshots\x1a#\n" +
@@ -14698,7 +14896,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x18\n" +
 	"\afolders\x18\x03 \x03(\tR\afolders\x12\x12\n" +
 	"\x04keep\x18\x04 \x03(\tR\x04keepB\v\n" +
-	"\toperation\"\xd3\x01\n" +
+	"\toperation\"\xe9\x01\n" +
 	"\x10RepositoryResult\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x16\n" +
@@ -14707,7 +14905,8 @@ const file_agent_proto_rawDesc = "" +
 	"\x06sealed\x18\x05 \x01(\fR\x06sealed\x12\x16\n" +
 	"\x06damage\x18\x06 \x01(\tR\x06damage\x12\x12\n" +
 	"\x04read\x18\a \x01(\x03R\x04read\x12\x18\n" +
-	"\askipped\x18\b \x01(\bR\askipped\"$\n" +
+	"\askipped\x18\b \x01(\bR\askipped\x12\x14\n" +
+	"\x05names\x18\t \x03(\tR\x05names\"$\n" +
 	"\bSetAside\x12\x18\n" +
 	"\avolumes\x18\x01 \x03(\tR\avolumes\"'\n" +
 	"\x0eMoveRepository\x12\x15\n" +
@@ -14890,7 +15089,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 163)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 165)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -15054,15 +15253,17 @@ var file_agent_proto_goTypes = []any{
 	(*HostLoad_Sample)(nil),           // 159: mica.agent.v1.HostLoad.Sample
 	(*HostLoad_Guest)(nil),            // 160: mica.agent.v1.HostLoad.Guest
 	nil,                               // 161: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Inspect)(nil),    // 162: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 163: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 164: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 165: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 166: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 167: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 168: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 169: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 170: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*RepositoryCall_Blob)(nil),       // 162: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 163: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 164: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 165: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 166: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 167: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 168: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 169: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 170: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 171: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 172: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
@@ -15209,54 +15410,58 @@ var file_agent_proto_depIdxs = []int32{
 	159, // 141: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
 	160, // 142: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
 	161, // 143: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	162, // 144: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	163, // 145: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	164, // 146: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	165, // 147: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	166, // 148: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	167, // 149: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	168, // 150: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	123, // 151: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	127, // 152: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	123, // 153: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	130, // 154: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	169, // 155: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	170, // 156: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	142, // 157: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	149, // 158: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	144, // 159: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	145, // 160: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	143, // 161: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	143, // 162: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	150, // 163: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	147, // 164: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	148, // 165: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	152, // 166: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	156, // 167: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	157, // 168: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	157, // 169: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	73,  // 170: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	11,  // 171: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	129, // 172: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	133, // 173: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	129, // 174: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	131, // 175: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	53,  // 176: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	135, // 177: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 178: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	12,  // 179: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	129, // 180: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	134, // 181: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	129, // 182: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	132, // 183: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	54,  // 184: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	136, // 185: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 186: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	179, // [179:187] is the sub-list for method output_type
-	171, // [171:179] is the sub-list for method input_type
-	171, // [171:171] is the sub-list for extension type_name
-	171, // [171:171] is the sub-list for extension extendee
-	0,   // [0:171] is the sub-list for field type_name
+	164, // 144: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	165, // 145: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	166, // 146: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	167, // 147: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	168, // 148: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	169, // 149: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	170, // 150: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	162, // 151: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	162, // 152: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	163, // 153: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	163, // 154: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	123, // 155: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	127, // 156: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	123, // 157: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	130, // 158: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	171, // 159: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	172, // 160: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	142, // 161: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	149, // 162: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	144, // 163: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	145, // 164: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	143, // 165: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	143, // 166: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	150, // 167: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	147, // 168: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	148, // 169: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	152, // 170: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	156, // 171: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	157, // 172: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	157, // 173: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	73,  // 174: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	11,  // 175: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	129, // 176: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	133, // 177: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	129, // 178: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	131, // 179: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	53,  // 180: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	135, // 181: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 182: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	12,  // 183: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	129, // 184: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	134, // 185: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	129, // 186: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	132, // 187: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	54,  // 188: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	136, // 189: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 190: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	183, // [183:191] is the sub-list for method output_type
+	175, // [175:183] is the sub-list for method input_type
+	175, // [175:175] is the sub-list for extension type_name
+	175, // [175:175] is the sub-list for extension extendee
+	0,   // [0:175] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -15332,6 +15537,10 @@ func file_agent_proto_init() {
 		(*RepositoryCall_Check_)(nil),
 		(*RepositoryCall_StoreImage_)(nil),
 		(*RepositoryCall_Mirror_)(nil),
+		(*RepositoryCall_PutBlob)(nil),
+		(*RepositoryCall_GetBlob)(nil),
+		(*RepositoryCall_ListBlobs)(nil),
+		(*RepositoryCall_DeleteBlobs)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -15339,7 +15548,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   163,
+			NumMessages:   165,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

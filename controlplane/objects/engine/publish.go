@@ -79,6 +79,9 @@ func (f *folder) publish(t *objects.Ticket, staged string, o object, holds preco
 		if err := holds(old); err != nil {
 			return err
 		}
+		if old != nil && t.Restore != nil && !at.After(old.modified) {
+			return f.restoreNoncurrent(o, staged, id)
+		}
 		if old != nil && t.Versioning != "" && !at.After(old.modified) {
 			if id, err = stamp(t, staged, old.modified.Add(time.Millisecond)); err != nil {
 				return err
@@ -99,6 +102,11 @@ func stamp(t *objects.Ticket, staged string, at time.Time) (id string, err error
 			}
 		}
 		if err := setAttribute(staged, attrVersion, id); err != nil {
+			return "", err
+		}
+	}
+	if r := t.Restore; r != nil && r.ETag != "" { // a multipart upload's ETag does not follow from the data
+		if err := setAttribute(staged, attrETag, r.ETag); err != nil {
 			return "", err
 		}
 	}

@@ -59,6 +59,15 @@ type BackupImage struct {
 	Damage   string
 }
 
+// BackupBucket is the archive of a bucket's objects in one backup.
+type BackupBucket struct {
+	Name             string
+	Folder, Manifest string    // in the repository
+	Stored           int64     // the bytes that this backup added
+	Verified         time.Time // the oldest read of any of its blobs
+	Damage           string
+}
+
 // BackupCopy is a second repository that receives every backup. The zero value is none.
 type BackupCopy struct {
 	Place      string
@@ -79,6 +88,12 @@ type BackupRestore struct {
 	ImagesLeft                 []string // digests of the images that are still to be fetched
 	// Missing says what does not come back, one line each.
 	Missing []string
+
+	Buckets int `since:"11"`
+	// BucketsLeft are the buckets that are still to be filled, by Bucket.StableID. A bucket that is in no backup has no Manifest.
+	BucketsLeft map[string]BackupBucket `since:"11"`
+	// BucketStore is the restored cloud's object store, once the first leader has chosen it.
+	BucketStore string `since:"11"`
 }
 
 // Running reports whether a restore has begun and not ended.
@@ -117,7 +132,9 @@ type Backup struct {
 	// how often Cutoff was moved to take in new volumes.
 	Cutoff   time.Time
 	Rounds   int
-	Failures map[string]BackupFailure // by volume
+	Failures map[string]BackupFailure // by volume or Bucket.StableID
+
+	Buckets map[string]BackupBucket `since:"11"` // by Bucket.StableID
 }
 
 // Open reports whether a backup is still being made.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"strings"
 	"time"
 
 	"github.com/micacloud/mica/internal/arn"
@@ -43,6 +44,9 @@ type Bucket struct {
 
 // ARN returns the bucket's ARN.
 func (b *Bucket) ARN() string { return BucketARN(b.Name) }
+
+// StableID returns ID without its store. It stays the same when a restore puts the bucket into another store.
+func (b *Bucket) StableID() string { return strings.TrimPrefix(b.ID, b.Store+"-") }
 
 // BucketARN returns the ARN of a bucket, or of an object given as BUCKET/KEY.
 func BucketARN(name string) string { return arn.Of("s3", "", "", name) }

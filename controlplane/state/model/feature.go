@@ -33,6 +33,8 @@ const (
 	FeatureHostDevices = "host-devices"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.
 	FeatureBackups = "backups"
+	// FeatureBucketBackups: the agent answers RepositoryCall's operations on blobs.
+	FeatureBucketBackups = "bucket-backups"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureHostedZones: the resolvers of VPCs answer from Route 53's zones.

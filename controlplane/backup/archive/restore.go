@@ -1,0 +1,166 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// parallelKeys lets restored objects share the file system's commits.
+const parallelKeys = 8
+
+// Target is an existing bucket to restore into.
+type Target struct {
+	objects.Bucket
+	// External says that the store chooses version IDs and times itself.
+	External bool
+}
+
+// Losses counts the versions and pages that could not be restored, and describes one of them.
+type Losses struct {
+	Count int
+	First string
+}
+
+type restorer struct {
+	Target
+	packs packCache
+
+	mu     sync.Mutex
+	losses Losses
+}
+
+// Restore adds the versions that a bucket lacks, and never replaces a newer object. It can be repeated after an error.
+func Restore(ctx context.Context, from Blobs, manifest string, to Target) (Losses, error) {
+	r := &restorer{Target: to, packs: packCache{from: from}}
+	m, err := Open(ctx, from, manifest)
+	if err == nil {
+		err = r.restoreAll(ctx, m)
+	}
+	if IsDamage(err) {
+		return Losses{1, "all objects: " + err.Error()}, nil
+	}
+	return r.losses, err
+}
+
+func (r *restorer) lose(what string, cause error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.losses = Losses{r.losses.Count + 1, cmp.Or(r.losses.First, what+": "+Reason(cause))}
+}
+
+func (r *restorer) restoreAll(ctx context.Context, m Manifest) error {
+	keys, ctx := errgroup.WithContext(ctx)
+	keys.SetLimit(parallelKeys)
+	stored := newCursor(r.Histories(ctx, ""), func(h []objects.Version) string { return h[0].Key })
+	defer stored.stop()
+	for h, err := range m.histories(ctx, r.packs.from) {
+		if IsDamage(err) {
+			r.lose("a page of the index", err)
+			continue
+		}
+		have, unlisted := stored.find(h.Key)
+		if err := cmp.Or(err, unlisted, ctx.Err()); err != nil {
+			return cmp.Or(keys.Wait(), err)
+		}
+		keys.Go(func() error { return r.restoreKey(ctx, h, have) })
+	}
+	return keys.Wait()
+}
+
+func (r *restorer) restoreKey(ctx context.Context, h history, have []objects.Version) error {
+	if len(have) > 0 && strings.HasSuffix(h.Key, "/") && !r.External { // a directory has one version, and no fixed time
+		return nil
+	}
+	lacking := lackingByTime
+	if r.External {
+		lacking = lackingAtEnd
+	}
+	for n, v := range lacking(h.Versions, have) {
+		switch err := r.write(ctx, h.Key, v, n+len(have) == 0); {
+		case err == nil:
+		case apierr.Is(err, "PreconditionFailed"): // a client has written the key meanwhile
+			if len(h.Versions) > 1 {
+				r.lose(fmt.Sprintf("the older versions of %q", h.Key), err)
+			}
+			return nil
+		case IsDamage(err) || isRefusal(err):
+			r.lose(fmt.Sprintf("%q", h.Key), err)
+		default:
+			return err
+		}
+	}
+	return nil
+}
+
+// isRefusal reports whether the store will never accept an object.
+func isRefusal(err error) bool {
+	e := apierr.From(err)
+	return slices.Contains([]int{http.StatusBadRequest, http.StatusConflict, http.StatusNotImplemented}, e.Status) &&
+		!slices.Contains([]string{"IncompleteBody", "RequestTimeout", "OperationAborted", "ConditionalRequestConflict"}, e.Code)
+}
+
+// lackingByTime compares by time, which identifies a key's version in a directory. Versions from an external store can
+// have equal times, and get distinct ones here.
+func lackingByTime(saved []version, have []objects.Version) (out []version) {
+	exists := map[int64]bool{}
+	for _, v := range have {
+		exists[v.Modified.UnixMilli()] = true
+	}
+	var previous time.Time
+	var at int64
+	for _, v := range saved {
+		if at++; !v.Modified.Equal(previous) {
+			at = v.Modified.UnixMilli()
+		}
+		if previous, v.Modified = v.Modified, time.UnixMilli(at); !exists[at] {
+			out = append(out, v)
+		}
+	}
+	return out
+}
+
+func (r *restorer) write(ctx context.Context, key string, v version, isNewKey bool) error {
+	req := objects.ForVersion("PutObject", http.MethodPut, key, "")
+	req.Restore = &objects.Identity{Version: cmp.Or(v.ID, objects.NullVersion), Modified: v.Modified, ETag: v.ETag}
+	if v.DeleteMarker {
+		req.Operation, req.Method, req.Versioning = "DeleteObject", http.MethodDelete, model.VersioningEnabled
+		_, err := r.Call(ctx, req, nil)
+		return err
+	}
+	for name, value := range v.Header {
+		if !r.External || !strings.HasPrefix(name, checksumPrefix) { // many stores lack some algorithms
+			req.Header.Set(name, value)
+		}
+	}
+	if v.Tags != "" {
+		req.Header.Set("X-Amz-Tagging", v.Tags)
+	}
+	if r.External {
+		return r.writeExternal(ctx, req, v, isNewKey)
+	}
+	_, err := r.send(ctx, req, v.Data)
+	return err
+}
+
+// send makes a request whose body comes from the packs. It prefers the error of the packs to that of the store.
+func (r *restorer) send(ctx context.Context, req objects.Request, data []extent) (http.Header, error) {
+	body := &objects.SharedBody{From: &dataReader{ctx: ctx, packs: &r.packs, extents: data}}
+	req.Body = body
+	for _, e := range data {
+		req.Length += int64(e.Length)
+	}
+	header, err := r.Call(ctx, req, nil)
+	return header, cmp.Or(body.Detach(), err)
+}

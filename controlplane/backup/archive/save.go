@@ -1,0 +1,178 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// ErrUnreadable says that Save failed because of the bucket, and not because of the repository.
+var ErrUnreadable = errors.New("cannot read")
+
+func unreadable(key string, err error) error {
+	return fmt.Errorf("%w %q: %s", ErrUnreadable, key, Reason(err))
+}
+
+// Reason describes an error of a store for the operator, with the cause that clients do not see.
+func Reason(err error) string {
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		return cmp.Or(e.Cause, e.Message)
+	}
+	return err.Error()
+}
+
+type saver struct {
+	writer
+	bucket   objects.Bucket
+	reusable map[string]pack
+	shares   bool
+}
+
+// Save writes an archive of a bucket, and reports whether it shares packs with the archive base, which may be "".
+func Save(ctx context.Context, b objects.Bucket, to Blobs, base string) (manifest string, shares bool, err error) {
+	old, err := Open(ctx, to, base)
+	if err != nil && !IsDamage(err) {
+		return "", false, err
+	}
+	exists, err := to.List(ctx)
+	if err != nil {
+		return "", false, err
+	}
+	// A few remaining objects must not keep a mostly unused pack in the repository for ever.
+	maps.DeleteFunc(old.Packs, func(name string, p pack) bool { return !exists[name] || 2*p.Used < p.Size })
+	s := &saver{writer: writer{to: to, manifest: Manifest{Format: format, Packs: map[string]pack{}}}, bucket: b, reusable: old.Packs}
+	earlier := newCursor(old.histories(ctx, to), func(h history) string { return h.Key })
+	defer earlier.stop()
+	for listed, err := range b.Histories(ctx, "") {
+		if err != nil {
+			return "", false, fmt.Errorf("%w the list of objects: %s", ErrUnreadable, Reason(err))
+		}
+		known, err := earlier.find(listed[0].Key)
+		if err == nil || IsDamage(err) { // the objects of a damaged page are stored again
+			err = s.saveKey(ctx, listed, known)
+		}
+		if err != nil {
+			return "", false, err
+		}
+	}
+	if err := s.flushPage(ctx); err != nil {
+		return "", false, err
+	}
+	manifest, err = put(ctx, to, s.manifest)
+	return manifest, s.shares, err
+}
+
+func (s *saver) saveKey(ctx context.Context, listed []objects.Version, known history) error {
+	byID := map[string]version{}
+	for _, v := range known.Versions {
+		byID[v.ID] = v
+	}
+	for _, v := range slices.Backward(listed) {
+		if err := s.saveVersion(ctx, v, byID[v.ID]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old version) error {
+	v := version{ID: listed.ID, ETag: listed.ETag, Modified: listed.Modified, Size: listed.Size, DeleteMarker: listed.DeleteMarker}
+	if v.DeleteMarker {
+		return s.add(ctx, listed.Key, v, nil)
+	}
+	id := v.ID
+	if id == objects.NullVersion && listed.IsLatest && s.bucket.Versioning == "" { // some stores know no version IDs
+		id = ""
+	}
+	var err error
+	if v.Tags, err = s.tags(ctx, listed.Key, id); err != nil { // tags change without a trace in the listing
+		return s.unlessDeleted(ctx, listed, err)
+	}
+	if s.reuse(&v, old) {
+		return s.add(ctx, listed.Key, v, nil)
+	}
+	r := objects.ForVersion("GetObject", http.MethodGet, listed.Key, id)
+	r.Header = http.Header{"X-Amz-Checksum-Mode": {"ENABLED"}, "Accept-Encoding": {"identity"}}
+	resp, err := s.bucket.Open(ctx, r)
+	if err != nil {
+		return s.unlessDeleted(ctx, listed, err)
+	}
+	defer resp.Body.Close()
+	if resp.ContentLength < 0 {
+		return unreadable(listed.Key, errors.New("the store did not send its length"))
+	}
+	if at, err := http.ParseTime(resp.Header.Get("Last-Modified")); err == nil && at.After(v.Modified) { // it was replaced since the listing
+		v.Modified = at
+	}
+	v.ETag, v.Size, v.Header = resp.Header.Get("ETag"), resp.ContentLength, storedHeaders(resp.Header)
+	return s.add(ctx, listed.Key, v, resp.Body)
+}
+
+func (s *saver) tags(ctx context.Context, key, id string) (string, error) {
+	tags, err := s.bucket.ObjectTags(ctx, key, id)
+	if apierr.Is(err, "NotImplemented") { // an external store without tags
+		return "", nil
+	}
+	values := url.Values{}
+	for name, value := range tags {
+		values.Set(name, value)
+	}
+	return values.Encode(), err
+}
+
+// reuse gives an unchanged version the data that the base has for it.
+func (s *saver) reuse(v *version, old version) bool {
+	if v.Size == 0 || v.Size != old.Size || v.ETag != old.ETag || !v.Modified.Equal(old.Modified) ||
+		slices.ContainsFunc(old.Data, func(e extent) bool { return s.reusable[e.Pack].Size == 0 }) {
+		return false
+	}
+	for _, e := range old.Data {
+		s.manifest.Packs[e.Pack] = pack{s.reusable[e.Pack].Size, s.manifest.Packs[e.Pack].Used + e.Length}
+	}
+	v.Header, v.Data, s.shares = old.Header, old.Data, true
+	return true
+}
+
+// unlessDeleted returns nil only if a new listing confirms that a version which could not be read no longer exists.
+func (s *saver) unlessDeleted(ctx context.Context, v objects.Version, cause error) error {
+	if status := apierr.From(cause).Status; status != http.StatusNotFound && status != http.StatusMethodNotAllowed {
+		return unreadable(v.Key, cause)
+	}
+	same := func(o objects.Version) bool { return o.Key == v.Key && o.ID == v.ID && o.Modified.Equal(v.Modified) }
+	for now, err := range s.bucket.Histories(ctx, v.Key) {
+		if err != nil || slices.ContainsFunc(now, same) {
+			return unreadable(v.Key, cause)
+		}
+		if now[0].Key >= v.Key {
+			break
+		}
+	}
+	return nil
+}
+
+const checksumPrefix = "X-Amz-Checksum-"
+
+var objectHeaders = []string{
+	"Cache-Control", "Content-Disposition", "Content-Encoding", "Content-Language", "Content-Type", "Expires", "X-Amz-Website-Redirect-Location",
+}
+
+// storedHeaders selects the headers with which PutObject recreates an object. It cannot recreate a checksum of parts.
+func storedHeaders(all http.Header) map[string]string {
+	out, whole := map[string]string{}, all.Get(checksumPrefix+"Type") == "FULL_OBJECT"
+	for name := range all {
+		isChecksum := strings.HasPrefix(name, checksumPrefix) && name != checksumPrefix+"Type"
+		if slices.Contains(objectHeaders, name) || strings.HasPrefix(name, "X-Amz-Meta-") || isChecksum && whole {
+			out[name] = all.Get(name)
+		}
+	}
+	return out
+}

@@ -1,0 +1,144 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/backup/archive"
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// damagedArchive is damage that a restore's plan has found.
+type damagedArchive struct{ backup, id, damage string }
+
+func (x *planner) chooseArchives(ctx context.Context) (err error) {
+	x.Buckets = map[string]model.BackupBucket{}
+	for b := range store.Buckets.List(x.v) {
+		if x.Buckets[b.StableID()], err = x.chooseArchive(ctx, b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// chooseArchive returns a bucket's newest undamaged archive. If all are damaged, it returns the newest, whose remaining
+// objects can still be restored.
+func (x *planner) chooseArchive(ctx context.Context, bucket *model.Bucket) (newest model.BackupBucket, err error) {
+	for _, b := range newestFirst(x.v) {
+		a, ok := b.Buckets[bucket.StableID()]
+		if !ok {
+			continue
+		}
+		out, err := archive.Check{Manifest: a.Manifest, Quick: x.Quick && !a.Verified.IsZero()}.Run(ctx, x.r.folder(x.Key, a.Folder))
+		if a.Damage = out.Damage; err != nil || a.Damage == "" {
+			return a, err
+		}
+		x.Warnings = append(x.Warnings, fmt.Sprintf("bucket %s is damaged in the backup from %s: %s", a.Name, stamp(b.Begun), a.Damage))
+		x.damagedArchives = append(x.damagedArchives, damagedArchive{b.ID, bucket.StableID(), a.Damage})
+		newest = cmp.Or(newest, a)
+	}
+	if newest.Name = bucket.Name; newest.Manifest == "" {
+		x.Unsaved = append(x.Unsaved, fmt.Sprintf("the objects of bucket %s are not in any backup", bucket.Name))
+	} else {
+		x.Lost = append(x.Lost, fmt.Sprintf("bucket %s: %s", bucket.Name, newest.Damage))
+	}
+	return newest, nil
+}
+
+// noteBuckets records what the leader has to fill. A trial gets new bucket IDs, because it may reach the original's store.
+func (p *RestorePlan) noteBuckets(tx *store.Tx, trial bool) error {
+	for _, d := range p.damagedArchives {
+		if err := noteBucketDamage(tx, d.backup, d.id, d.damage); err != nil {
+			return err
+		}
+	}
+	left := map[string]model.BackupBucket{}
+	for _, old := range slices.Collect(store.Buckets.List(tx)) {
+		err := edit(tx, store.Buckets, old.Name, func(b *model.Bucket) {
+			if trial {
+				b.ID = objects.NewBucketID(b.Store, b.Account)
+			}
+			left[b.StableID()] = p.Buckets[old.StableID()]
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return edit(tx, store.BackupPlans, model.BackupPlanID, func(plan *model.BackupPlan) {
+		plan.Restore.Buckets, plan.Restore.BucketsLeft = len(left), left
+	})
+}
+
+// restoreBuckets creates and fills the buckets of a restored cloud.
+func (s *Service) restoreBuckets(ctx context.Context) (err error) {
+	p := Plan(s.DB.Stale())
+	if p == nil || len(p.Restore.BucketsLeft) == 0 {
+		return nil
+	}
+	defer func() { s.setWaiting("buckets", text(err)) }()
+	if p.Restore.BucketStore == "" {
+		return s.chooseStore(ctx)
+	}
+	for _, id := range slices.Sorted(maps.Keys(p.Restore.BucketsLeft)) {
+		a := p.Restore.BucketsLeft[id]
+		lost, failed := s.fillBucket(ctx, p, id, a)
+		if failed != nil {
+			err = cmp.Or(err, fmt.Errorf("bucket %s: %s", a.Name, archive.Reason(failed)))
+			continue
+		}
+		err = cmp.Or(err, s.editPlan(ctx, "RestoreBucket", func(p *model.BackupPlan) {
+			p.Restore.BucketsLeft = maps.Clone(p.Restore.BucketsLeft)
+			if delete(p.Restore.BucketsLeft, id); lost.Count > 0 {
+				p.Restore.Missing = append(slices.Clone(p.Restore.Missing), fmt.Sprintf("bucket %s: %s (%d in all)", a.Name, lost.First, lost.Count))
+			}
+		}))
+	}
+	return err
+}
+
+// chooseStore assigns all buckets to this server's store, which changes nothing if that is the surviving one. A new
+// directory does not take the old store's ID, because the old directory may come back on another server.
+func (s *Service) chooseStore(ctx context.Context) error {
+	own, err := s.Objects.NewStore()
+	if err != nil {
+		return fmt.Errorf("create the store for buckets: %w", err)
+	}
+	return s.update(ctx, "RestoreBucket", func(tx *store.Tx) error {
+		if Plan(tx).Restore.BucketStore != "" {
+			return nil
+		}
+		for _, b := range slices.Collect(store.Buckets.List(tx)) {
+			if err := edit(tx, store.Buckets, b.Name, func(b *model.Bucket) { b.ID, b.Store = own+"-"+b.StableID(), own }); err != nil {
+				return err
+			}
+		}
+		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Restore.BucketStore = own })
+	})
+}
+
+func (s *Service) fillBucket(ctx context.Context, p *model.BackupPlan, id string, a model.BackupBucket) (lost archive.Losses, err error) {
+	row := store.Buckets.Get(s.DB.Stale(), a.Name)
+	if row == nil || row.StableID() != id { // its owner has deleted it
+		return lost, nil
+	}
+	key, err := keyOf(p)
+	if err != nil {
+		return lost, err
+	}
+	to := archive.Target{Bucket: objects.Bucket{Bucket: row, Stores: s.Objects}, External: s.ExternalStore}
+	if err = to.Create(ctx); err == nil && row.Versioning != "" {
+		err = to.SetVersioning(ctx, model.VersioningEnabled) // an external store would otherwise keep only the last version
+	}
+	if err == nil {
+		lost, err = archive.Restore(ctx, s.main(p).folder(key, a.Folder), a.Manifest, to)
+	}
+	if now := store.Buckets.Get(s.DB.Stale(), a.Name); err == nil && now != nil && now.Versioning == model.VersioningSuspended {
+		err = to.SetVersioning(ctx, now.Versioning)
+	}
+	return lost, err
+}

@@ -1,0 +1,101 @@
+package repository
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+)
+
+// archivePrefix begins the folders with the backups of S3 buckets. The servers seal their blobs.
+const archivePrefix = "bucket-"
+
+func validArchive(folder string) error {
+	if valid(folder) != nil || !strings.HasPrefix(folder, archivePrefix) {
+		return fmt.Errorf("invalid archive folder %q", folder)
+	}
+	return nil
+}
+
+// archivePath also accepts the names of unfinished writes, so that they can be deleted.
+func archivePath(folder, name string) (string, error) {
+	return folder + "/" + name, cmp.Or(validArchive(folder), valid(strings.TrimPrefix(name, temporary)))
+}
+
+// PutArchiveBlob durably stores a blob of a bucket's backup.
+func (r *Repository) PutArchiveBlob(ctx context.Context, folder, name string, sealed []byte) error {
+	at, err := archivePath(folder, name)
+	if err != nil {
+		return err
+	}
+	if err := r.putBlob(ctx, at, sealed); err != nil {
+		return err
+	}
+	return r.blobs.Sync(ctx)
+}
+
+// ArchiveBlob reads a blob, bypassing the page cache. It tells damage from an outage in the same way as decrypt.
+func (r *Repository) ArchiveBlob(ctx context.Context, folder, name string) ([]byte, error) {
+	at, err := archivePath(folder, name)
+	if err != nil {
+		return nil, err
+	}
+	var cause error
+	for range 2 {
+		sealed, err := readBlob(ctx, r.blobs, at, nil, true)
+		if cause = unreadable(err); errors.Is(err, ErrNotFound) {
+			cause = ErrNotFound
+		}
+		if cause == nil {
+			return sealed, err
+		}
+		if err := r.reach(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return nil, &DamagedError{at, cause}
+}
+
+// ArchiveFolders lists the folders of all buckets.
+func (r *Repository) ArchiveFolders(ctx context.Context) ([]string, error) {
+	all, err := r.blobs.Folders(ctx)
+	return slices.DeleteFunc(all, func(folder string) bool { return validArchive(folder) != nil }), err
+}
+
+// ArchiveBlobs lists the names in a bucket's folder, including unfinished writes.
+func (r *Repository) ArchiveBlobs(ctx context.Context, folder string) (names []string, err error) {
+	if err := validArchive(folder); err != nil {
+		return nil, err
+	}
+	for at, err := range r.blobs.List(ctx, folder) {
+		if err != nil {
+			return nil, err
+		}
+		if ours, err := archivePath(folder, path.Base(at)); err == nil && ours == at { // a file server can add its own files
+			names = append(names, path.Base(at))
+		}
+	}
+	return names, r.reach(ctx) // a folder that was unmounted meanwhile only looked empty
+}
+
+// DeleteArchiveBlobs deletes blobs from a bucket's folder. The folder disappears with its last blob.
+func (r *Repository) DeleteArchiveBlobs(ctx context.Context, folder string, names []string) (err error) {
+	if err := validArchive(folder); err != nil {
+		return err
+	}
+	paths := make([]string, len(names))
+	for i, name := range names {
+		if paths[i], err = archivePath(folder, name); err != nil {
+			return err
+		}
+	}
+	for batch := range slices.Chunk(paths, deleteBatch) {
+		if err := r.deleteNames(ctx, batch); err != nil {
+			return err
+		}
+	}
+	return r.tidy(ctx, folder)
+}
