@@ -39,6 +39,7 @@ import (
 	"github.com/micacloud/mica/hostagent/migrate"
 	"github.com/micacloud/mica/hostagent/simdisk"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/guestexec"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/loop"
 	"github.com/micacloud/mica/netplane/kernel"
@@ -192,6 +193,8 @@ type network interface {
 	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
 	// DialFrom connects to a guest from an instance connect endpoint that is here.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
+	// OpenStream starts a script in a guest, and returns the connection that the script opens to the host.
+	OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error)
 	// VPNConnections ends some connections of a Client VPN server that is here, and lists all.
 	VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnectionList, error)
 }

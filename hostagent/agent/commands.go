@@ -35,6 +35,10 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.screenshot(ctx, k.Screenshot.InstanceId)
 	case *agentpb.Command_ReadLoad:
 		reply.Data, err = a.readLoad(k.ReadLoad)
+	case *agentpb.Command_GuestExec:
+		reply.Data, err = a.guestExec(ctx, k.GuestExec)
+	case *agentpb.Command_OpenGuestStream:
+		err = a.openGuestStream(ctx, conn, k.OpenGuestStream)
 	case *agentpb.Command_Diagnose:
 		reply.Data, err = a.diagnose(ctx)
 	case *agentpb.Command_OpenTunnel:

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/internal/guestexec"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -45,6 +46,9 @@ func (a *answer) WriteHeader(status int) {
 	a.ResponseWriter.WriteHeader(status)
 }
 
+// Unwrap lets http.ResponseController reach the connection.
+func (a *answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+
 // serve decides what a request gets.
 func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	c, t := v.caller(callerIP(r))
@@ -52,6 +56,8 @@ func (v *vpc) serve(w http.ResponseWriter, r *http.Request) {
 	case c == nil, !c.allow(v.cfg.Rate, v.cfg.Now()):
 		// An address without a boot is one whose assignment has not come yet.
 		fail(w, http.StatusServiceUnavailable)
+	case r.URL.Path == guestexec.StreamPath:
+		v.acceptStream(w, r, t.boot.GetInstanceId())
 	case t.boot.GetMetadata().GetHttpEndpoint() == "disabled", !admits(t.boot, callerIP(r)): // the latter on a connection that was open before
 		fail(w, http.StatusForbidden)
 	case r.Method == http.MethodPut:

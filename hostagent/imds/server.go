@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/internal/guestexec"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -66,6 +67,7 @@ type Server struct {
 	cfg      Config
 	tokens   *tokens
 	identity *identity
+	streams  guestexec.Streams
 
 	mu   sync.Mutex
 	vpcs map[string]*vpc // those that are being served, or were

@@ -181,6 +181,13 @@ func (s *Server) OpenTunnel(ctx context.Context, host, eni string, to netip.Addr
 	})
 }
 
+// OpenGuestStream asks the host to start a script in a guest, and to dial back with the script's descriptor 3.
+func (s *Server) OpenGuestStream(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error) {
+	return s.open(ctx, host, func(tunnel string) *agentpb.Command {
+		return &agentpb.Command{Kind: &agentpb.Command_OpenGuestStream{OpenGuestStream: &agentpb.OpenGuestStream{Exec: script, Tunnel: tunnel}}}
+	})
+}
+
 // open has a host dial back with a tunnel that the command names.
 func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) *agentpb.Command) (io.ReadWriteCloser, error) {
 	name, ch := rand.Text(), make(chan *Tunnel, 1)

@@ -29,6 +29,8 @@ const (
 	FeatureMirroring = "traffic-mirroring"
 	// FeatureLoad: the agent answers ReadLoad.
 	FeatureLoad = "load"
+	// FeatureGuestExec: the agent answers GuestExec and OpenGuestStream.
+	FeatureGuestExec = "guest-exec"
 	// FeatureHostDevices: the host reports its devices, and gives guests those in their Boot.
 	FeatureHostDevices = "host-devices"
 	// FeatureBackups: the agent answers UseRepository, RepositoryCall and SetAside, and restores volumes.

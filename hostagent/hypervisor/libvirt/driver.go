@@ -81,6 +81,7 @@ type Driver struct {
 	cores     cores
 	measuring measuring
 	freezing  sync.Map // instances whose file systems this process is freezing or thawing now
+	execCalls execCalls
 	pullLocks sync.Map // *sync.RWMutex by instance: see pullLock
 
 	mu      sync.Mutex

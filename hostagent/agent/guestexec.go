@@ -1,0 +1,50 @@
+package agent
+
+import (
+	"context"
+	"errors"
+
+	"google.golang.org/grpc"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+func (a *Agent) guestAgent(ctx context.Context, c *agentpb.GuestExec) (guestexec.Agent, error) {
+	h, ok := a.cfg.Hypervisor.(hypervisor.GuestAgents)
+	if !ok {
+		return nil, errors.New("simulated guests cannot run commands")
+	}
+	return h.GuestAgent(ctx, c.GetInstanceId(), c.GetEpoch())
+}
+
+// guestExec runs a script in a guest. The host keeps no record of it: the server's scripts are safe to repeat.
+func (a *Agent) guestExec(ctx context.Context, c *agentpb.GuestExec) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, guestexec.Timeout)
+	defer cancel()
+	guest, err := a.guestAgent(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	if len(c.Script) == 0 {
+		version, err := guest.Version(ctx)
+		return []byte(version), err
+	}
+	defer failpoint.Hit("guestexec.ran")
+	return guest.Run(ctx, string(c.Script))
+}
+
+// openGuestStream joins a tunnel to a script in a guest.
+func (a *Agent) openGuestStream(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenGuestStream) error {
+	guest, err := a.guestAgent(ctx, c.Exec)
+	if err != nil {
+		return err
+	}
+	stream, err := a.net.OpenStream(ctx, guest, c.Exec.GetInstanceId(), string(c.Exec.GetScript()))
+	if err != nil {
+		return err
+	}
+	return join(ctx, conn, c.Tunnel, stream)
+}

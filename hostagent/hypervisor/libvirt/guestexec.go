@@ -1,0 +1,88 @@
+package libvirt
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"time"
+
+	golibvirt "github.com/digitalocean/go-libvirt"
+
+	"github.com/micacloud/mica/internal/guestexec"
+)
+
+const (
+	// execLimit is how long the guest agent may take to answer one request. Requests only start or check a process.
+	execLimit = 10 * time.Second
+	// maxExecCalls limits how many of libvirtd's workers wait for guest agents. See maxStuck.
+	maxExecCalls = 4
+)
+
+// execCalls admits one call for each guest, and maxExecCalls in total.
+type execCalls struct {
+	mu     sync.Mutex
+	guests map[string]bool
+	left   chan struct{} // closed when a call ends
+}
+
+func (e *execCalls) enter(ctx context.Context, instance string) error {
+	for {
+		e.mu.Lock()
+		if e.guests == nil {
+			e.guests, e.left = map[string]bool{}, make(chan struct{})
+		}
+		if !e.guests[instance] && len(e.guests) < maxExecCalls {
+			e.guests[instance] = true
+			e.mu.Unlock()
+			return nil
+		}
+		left := e.left
+		e.mu.Unlock()
+		select {
+		case <-left:
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+func (e *execCalls) leave(instance string) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	delete(e.guests, instance)
+	close(e.left)
+	e.left = make(chan struct{})
+}
+
+// GuestAgent implements hypervisor.GuestAgents.
+func (d *Driver) GuestAgent(ctx context.Context, instance string, epoch int64) (guestexec.Agent, error) {
+	dom, devices, err := d.devicesNow(ctx, instance, epoch)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(devices.Channels) == 0:
+		return nil, errors.New("the guest was started without a channel for the QEMU guest agent. Stop and start the instance to add one")
+	case !d.hasAgent(ctx, instance, dom):
+		return nil, guestexec.ErrNoAgent
+	}
+	return func(ctx context.Context, request string) (string, error) {
+		if err := d.execCalls.enter(ctx, instance); err != nil {
+			return "", err
+		}
+		defer d.execCalls.leave(instance)
+		if _, frozen := d.freezing.Load(instance); frozen {
+			return "", errors.New("the guest's file systems are frozen for a snapshot")
+		}
+		var answer golibvirt.OptString
+		// The call is not cancelled, because reach would then treat the guest's QEMU as stuck.
+		err := d.reach(context.WithoutCancel(ctx), instance, 2*agentLimit, false, func(l *golibvirt.Libvirt) (err error) {
+			answer, err = l.QEMUDomainAgentCommand(dom, request, int32(execLimit.Seconds()), 0)
+			return err
+		})
+		if err != nil {
+			return "", err
+		}
+		return strings.Join(answer, ""), nil
+	}, nil
+}
