@@ -34,6 +34,16 @@ func (a *API) tunnel(w http.ResponseWriter, r *http.Request) {
 	upgrade(w, "tunnel", guest)
 }
 
+// sessionChannel joins the caller's connection to the data channel of a Session Manager session.
+func (a *API) sessionChannel(w http.ResponseWriter, r *http.Request) {
+	channel, err := a.Services.OpenSession(r.Context(), a.DB, r.PathValue("id"))
+	if err != nil {
+		refuse(w, err)
+		return
+	}
+	upgrade(w, "tunnel", channel)
+}
+
 // tunnelTo returns the endpoint by which a tunnel goes, and where to.
 func tunnelTo(v store.View, from, to string) (*model.NATGateway, netip.AddrPort, error) {
 	var none netip.AddrPort

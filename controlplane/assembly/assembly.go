@@ -72,6 +72,7 @@ func New(c Config) (*Server, error) {
 		return err
 	}
 	c.Services.Log = c.Log
+	c.Services.GuestStream = c.Hosts.OpenGuestStream
 	s.Services = services.New(c.Services)
 	c.Front.Access = s.Services.Access
 	var err error

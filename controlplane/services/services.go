@@ -55,7 +55,7 @@ func New(c Config) *kit.Env {
 		route53.With(c.Route53, kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name }), c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
-		ssm.New,
+		ssm.With(c.EC2.Quotas, c.Logs),
 		sts.New,
 	)
 }

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"net"
 	"net/netip"
+	"net/url"
 	"os"
 	"path/filepath"
 
@@ -35,6 +36,11 @@ func (s *serverProcess) toGuest(ctx context.Context, path string) (io.ReadWriteC
 // openTunnel connects to a guest from an instance connect endpoint.
 func (s *serverProcess) openTunnel(ctx context.Context, endpoint string, to netip.AddrPort) (io.ReadWriteCloser, error) {
 	return s.toGuest(ctx, fmt.Sprintf("/v1/endpoints/%s/tunnel?to=%s", endpoint, to))
+}
+
+// openSession connects to the data channel of a Session Manager session, which the leader serves.
+func (s *serverProcess) openSession(ctx context.Context, id string) (io.ReadWriteCloser, error) {
+	return s.toGuest(ctx, "/v1/ssm-sessions/"+url.PathEscape(id)+"/channel")
 }
 
 // serveSerialConsoles lets users join serial consoles by SSH, if the operator wants that.

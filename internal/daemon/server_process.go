@@ -248,6 +248,7 @@ func (s *serverProcess) regions() []ec2.Region {
 
 func (s *serverProcess) frontConfig() server.Config {
 	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
+	cfg.Session = s.openSession
 	if s.cluster != nil {
 		cfg.Cluster = s.cluster
 	}

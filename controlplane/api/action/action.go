@@ -28,6 +28,8 @@ type Identity struct {
 	VPC    string `json:",omitempty"` // that this is an address in, if the client is a guest
 	Agent  string // the User-Agent that it gave
 	Secure bool   // it came by TLS
+	// Origin is the scheme and host by which the client reached the API. It is set only for SSM, which returns URLs.
+	Origin string `json:",omitempty"`
 	// Endpoint is the VPC endpoint that the request came through. VPC is then the endpoint's VPC.
 	Endpoint string `json:",omitempty"`
 	// Via is the service that makes the call on the identity's behalf, such as "autoscaling.amazonaws.com".

@@ -58,6 +58,9 @@ func (s signed) Authenticate(r *http.Request, body []byte) (action.Identity, err
 	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
 		who.User = user
 	}
+	if id.Service == "ssm" {
+		who.Origin = baseURL(r)
+	}
 	if id.Session != nil {
 		who.User = id.UserID // of a role's there is none
 	}

@@ -55,6 +55,8 @@ type Config struct {
 	Access Authorizer
 	// Tunnel opens connections from instance connect endpoints. Nil opens none.
 	Tunnel OpenTunnel
+	// Session opens the data channels of Session Manager. Nil opens none.
+	Session OpenSession
 	// Used writes down what was used. Nil writes nothing.
 	Used func(tx *store.Tx, all []Use) error
 	// Audit writes down who called what. Nil writes nothing.
@@ -120,6 +122,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.URL.Path == pathTunnel && r.Header.Get("Upgrade") != "" {
 		s.serveTunnel(w, r)
+		return
+	}
+	if id, ok := sessionOf(r); ok && s.cfg.Session != nil {
+		s.serveSession(w, r, id)
 		return
 	}
 	s.serveAPI(w, r)

@@ -4,6 +4,7 @@ package kit
 
 import (
 	"context"
+	"io"
 	"log/slog"
 	"maps"
 	"net/netip"
@@ -94,6 +95,8 @@ type Env struct {
 	LookupCalls func(ctx context.Context, q trail.Query) (trail.Found, error)
 	// Command sends a command to a host and waits for the reply.
 	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+	// GuestStream starts a script in a guest, and returns the other end of its descriptor 3.
+	GuestStream func(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error)
 
 	// The remaining fields connect services to each other. Install and the services' constructors set them.
 
@@ -101,6 +104,9 @@ type Env struct {
 	Access Access
 	// Parameter returns the value of an SSM parameter that the caller may read. The service ssm sets it.
 	Parameter func(c *action.Call, name string) (string, error)
+	// OpenSession returns the data channel of a Session Manager session, once. It works only on the leader, and its caller
+	// must have checked the session's token. The service ssm sets it.
+	OpenSession func(ctx context.Context, db store.DB, id string) (io.ReadWriteCloser, error)
 	// Types answers questions about instance types. The service ec2 sets it.
 	Types InstanceTypes
 	// Alarms are the actions that alarms can take. Each service adds its own.

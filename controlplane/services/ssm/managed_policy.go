@@ -17,6 +17,12 @@ var managedPolicies = []kit.Policy{
 		},
 	},
 	{
+		Name: "AmazonSSMFullAccess", Description: "Provides full access to Systems Manager.",
+		Statements: []string{
+			kit.AllowAll("ssm:*", "ssmmessages:*", "ec2messages:*", "cloudwatch:PutMetricData", "ec2:DescribeInstanceStatus", "logs:*"),
+		},
+	},
+	{
 		Name: "AmazonSSMReadOnlyAccess", Description: "Provides read-only access to Systems Manager.",
 		Statements: []string{
 			kit.AllowAll("ssm:Describe*", "ssm:Get*", "ssm:List*"),

@@ -1,5 +1,5 @@
 // Package ssm has the Parameter Store of AWS Systems Manager: named values with versions and
-// labels, and the public parameters that name the newest images.
+// labels, and the public parameters that name the newest images. Package nodes has the rest of the service.
 package ssm
 
 import (
@@ -12,7 +12,7 @@ import (
 // API answers the actions.
 type API struct{ env *kit.Env }
 
-// New returns the service.
+// New returns the service with only the Parameter Store. See With.
 func New(env *kit.Env) kit.Service {
 	a := &API{env}
 	env.Parameter = a.Value
@@ -34,10 +34,10 @@ func (a *API) register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "DeleteParameters", Mutates: true, Resource: parameter}, a.deleteParameters)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "LabelParameterVersion", Mutates: true, Resource: parameter}, a.labelParameterVersion)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "UnlabelParameterVersion", Mutates: true, Resource: parameter}, a.unlabelParameterVersion)
-	wire.Handle(r, wire.Spec{Service: "ssm", Name: "AddTagsToResource", Mutates: true, Resource: parameter, Partial: "parameters only"}, a.addTags)
-	wire.Handle(r, wire.Spec{Service: "ssm", Name: "RemoveTagsFromResource", Mutates: true, Resource: parameter, Partial: "parameters only"}, a.removeTags)
-	wire.Handle(r, wire.Spec{Service: "ssm", Name: "ListTagsForResource", Resource: parameter, Partial: "parameters only"}, a.listTags)
-	r.ResourcesOf("ssm", resources)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "AddTagsToResource", Mutates: true, Resource: parameter, Partial: taggedKinds}, a.addTags)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "RemoveTagsFromResource", Mutates: true, Resource: parameter, Partial: taggedKinds}, a.removeTags)
+	wire.Handle(r, wire.Spec{Service: "ssm", Name: "ListTagsForResource", Resource: parameter, Partial: taggedKinds}, a.listTags)
+	r.ResourcesOf("ssm", allResources)
 }
 
 func invalid(format string, args ...any) error {

@@ -17,7 +17,7 @@ func taggable(kind string) kit.Taggable[model.Parameter] {
 		Rule: tagRule, Table: store.Parameters, Tags: func(p *model.Parameter) *model.Tags { return &p.Tags },
 		Find: func(c *action.Call, id string) (*model.Parameter, error) {
 			if kind != ssm.ResourceTypeForTaggingParameter {
-				return nil, apierr.New("InvalidResourceType", "The resource type %s is not supported. Only Parameter resources can be tagged.", kind)
+				return nil, apierr.New("InvalidResourceType", "The resource type %s is not supported. Use Parameter, Document or Association.", kind)
 			}
 			if p, _, err := lookUp(c, id); err == nil {
 				return p, nil
@@ -29,15 +29,15 @@ func taggable(kind string) kit.Taggable[model.Parameter] {
 }
 
 func (a *API) addTags(c *action.Call, in *ssm.AddTagsToResourceRequest) (*ssm.AddTagsToResourceResult, error) {
-	return nil, taggable(*in.ResourceType).Change(c, *in.ResourceId, in)
+	return nil, tagActions(*in.ResourceType).Change(c, *in.ResourceId, in)
 }
 
 func (a *API) removeTags(c *action.Call, in *ssm.RemoveTagsFromResourceRequest) (*ssm.RemoveTagsFromResourceResult, error) {
-	return nil, taggable(*in.ResourceType).Change(c, *in.ResourceId, in)
+	return nil, tagActions(*in.ResourceType).Change(c, *in.ResourceId, in)
 }
 
 func (a *API) listTags(c *action.Call, in *ssm.ListTagsForResourceRequest) (*ssm.ListTagsForResourceResult, error) {
-	tags, err := taggable(*in.ResourceType).Get(c, *in.ResourceId)
+	tags, err := tagActions(*in.ResourceType).Get(c, *in.ResourceId)
 	list := kit.TagList(tags, func(key, value *string) *ssm.Tag { return &ssm.Tag{Key: key, Value: value} })
 	return &ssm.ListTagsForResourceResult{TagList: list}, err
 }

@@ -31,6 +31,304 @@ func (v *AddTagsToResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *AssociationExecutionFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Enum(k, valuesAssociationExecutionFilterKey)
+		case "Value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 2147483647)
+		case "Type":
+			v.Type = d.Enum(k, valuesAssociationFilterOperatorType)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Value != nil, n, "Value")
+	d.Require(v.Type != nil, n, "Type")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AssociationExecutionTargetsFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Enum(k, valuesAssociationExecutionTargetsFilterKey)
+		case "Value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Value != nil, n, "Value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *AssociationFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "key":
+			v.Key = d.Enum(k, valuesAssociationFilterKey)
+		case "value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "key")
+	d.Require(v.Value != nil, n, "value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CancelCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CommandId":
+			v.CommandId = d.Text(k)
+			d.Length(k, v.CommandId, 36, 36)
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+			d.Count(k, len(v.InstanceIds), 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CommandId != nil, n, "CommandId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CloudWatchOutputConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CloudWatchLogGroupName":
+			v.CloudWatchLogGroupName = d.Text(k)
+			d.Length(k, v.CloudWatchLogGroupName, 1, 512)
+		case "CloudWatchOutputEnabled":
+			v.CloudWatchOutputEnabled = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CommandFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "key":
+			v.Key = d.Enum(k, valuesCommandFilterKey)
+		case "value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 128)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "key")
+	d.Require(v.Value != nil, n, "value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ComplianceStringFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 200)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 1, 20)
+		case "Type":
+			v.Type = d.Enum(k, valuesComplianceQueryOperatorType)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsParameterValueList []string
+				itemsParameterValueList = []string{}
+				for _, k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsParameterValueList = append(itemsParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsParameterValueList
+			}
+		case "Targets":
+			v.Targets = []*Target{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "ScheduleExpression":
+			v.ScheduleExpression = d.Text(k)
+			d.Length(k, v.ScheduleExpression, 1, 256)
+		case "OutputLocation":
+			d.Refuse(k, "false", "0")
+		case "AssociationName":
+			v.AssociationName = d.Text(k)
+		case "AutomationTargetParameterName":
+			d.Refuse(k)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "ComplianceSeverity":
+			v.ComplianceSeverity = d.Enum(k, valuesAssociationComplianceSeverity)
+		case "SyncCompliance":
+			d.Default(k, "AUTO")
+		case "ApplyOnlyAtCronInterval":
+			v.ApplyOnlyAtCronInterval = d.Bool(k)
+		case "CalendarNames":
+			d.Refuse(k)
+		case "TargetLocations":
+			d.Refuse(k, "false", "0")
+		case "ScheduleOffset":
+			d.Refuse(k, "false", "0")
+		case "Duration":
+			d.Refuse(k, "false", "0")
+		case "TargetMaps":
+			d.Refuse(k, "false", "0")
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 0, 1000)
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		case "AssociationDispatchAssumeRole":
+			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *CreateDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Content":
+			v.Content = d.Text(k)
+			d.Length(k, v.Content, 1, 2147483647)
+		case "Requires":
+			d.Refuse(k, "false", "0")
+		case "Attachments":
+			d.Refuse(k, "false", "0")
+		case "Name":
+			v.Name = d.Text(k)
+		case "DisplayName":
+			v.DisplayName = d.Text(k)
+			d.Length(k, v.DisplayName, 0, 1024)
+		case "VersionName":
+			v.VersionName = d.Text(k)
+		case "DocumentType":
+			v.DocumentType = d.Enum(k, valuesDocumentType)
+		case "DocumentFormat":
+			v.DocumentFormat = d.Enum(k, valuesDocumentFormat)
+		case "TargetType":
+			v.TargetType = d.Text(k)
+			d.Length(k, v.TargetType, 0, 200)
+		case "Tags":
+			v.Tags = []*Tag{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Tag)
+				e.DecodeQuery(d, k)
+				v.Tags = append(v.Tags, e)
+			}
+			d.Count(k, len(v.Tags), 0, 1000)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Content != nil, n, "Content")
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "AssociationId":
+			v.AssociationId = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DeleteDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "VersionName":
+			v.VersionName = d.Text(k)
+		case "Force":
+			v.Force = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DeleteParameterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -66,6 +364,204 @@ func (v *DeleteParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeAssociationExecutionTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationId":
+			v.AssociationId = d.Text(k)
+		case "ExecutionId":
+			v.ExecutionId = d.Text(k)
+		case "Filters":
+			v.Filters = []*AssociationExecutionTargetsFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(AssociationExecutionTargetsFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 2147483647)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AssociationId != nil, n, "AssociationId")
+	d.Require(v.ExecutionId != nil, n, "ExecutionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAssociationExecutionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationId":
+			v.AssociationId = d.Text(k)
+		case "Filters":
+			v.Filters = []*AssociationExecutionFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(AssociationExecutionFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 2147483647)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AssociationId != nil, n, "AssociationId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "AssociationId":
+			v.AssociationId = d.Text(k)
+		case "AssociationVersion":
+			v.AssociationVersion = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeDocumentPermissionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "PermissionType":
+			v.PermissionType = d.Enum(k, valuesDocumentPermissionType)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 200)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.PermissionType != nil, n, "PermissionType")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "VersionName":
+			v.VersionName = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeInstanceInformationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceInformationFilterList":
+			v.InstanceInformationFilterList = []*InstanceInformationFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(InstanceInformationFilter)
+				e.DecodeQuery(d, k)
+				v.InstanceInformationFilterList = append(v.InstanceInformationFilterList, e)
+			}
+		case "Filters":
+			v.Filters = []*InstanceInformationStringFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(InstanceInformationStringFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 5, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeInstancePatchStatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+			d.Count(k, len(v.InstanceIds), 0, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceIds != nil, n, "InstanceIds")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeInstancePatchesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "Filters":
+			v.Filters = []*PatchOrchestratorFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(PatchOrchestratorFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 5)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 10, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -95,6 +591,128 @@ func (v *DescribeParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Unknown(k)
 		}
 	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeSessionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "State":
+			v.State = d.Enum(k, valuesSessionState)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 200)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "Filters":
+			v.Filters = []*SessionFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(SessionFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 6)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.State != nil, n, "State")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DocumentFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "key":
+			v.Key = d.Enum(k, valuesDocumentFilterKey)
+		case "value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "key")
+	d.Require(v.Value != nil, n, "value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DocumentKeyValuesFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 128)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetCommandInvocationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CommandId":
+			v.CommandId = d.Text(k)
+			d.Length(k, v.CommandId, 36, 36)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "PluginName":
+			v.PluginName = d.Text(k)
+			d.Length(k, v.PluginName, 4, 2147483647)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.CommandId != nil, n, "CommandId")
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetConnectionStatusRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Target":
+			v.Target = d.Text(k)
+			d.Length(k, v.Target, 1, 400)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Target != nil, n, "Target")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *GetDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "VersionName":
+			v.VersionName = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "DocumentFormat":
+			v.DocumentFormat = d.Enum(k, valuesDocumentFormat)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -190,6 +808,79 @@ func (v *GetParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *InstanceInformationFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "key":
+			v.Key = d.Enum(k, valuesInstanceInformationFilterKey)
+		case "valueSet":
+			v.ValueSet = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ValueSet = append(v.ValueSet, *e)
+				}
+			}
+			d.Count(k, len(v.ValueSet), 1, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "key")
+	d.Require(v.ValueSet != nil, n, "valueSet")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *InstanceInformationStringFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 2147483647)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 1, 100)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Values != nil, n, "Values")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *InventoryFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 200)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 1, 40)
+		case "Type":
+			v.Type = d.Enum(k, valuesInventoryQueryOperatorType)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "Key")
+	d.Require(v.Values != nil, n, "Values")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *LabelParameterVersionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -213,6 +904,234 @@ func (v *LabelParameterVersionRequest) DecodeQuery(d *query.Decoder, n *query.No
 	}
 	d.Require(v.Name != nil, n, "Name")
 	d.Require(v.Labels != nil, n, "Labels")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListAssociationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationFilterList":
+			v.AssociationFilterList = []*AssociationFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(AssociationFilter)
+				e.DecodeQuery(d, k)
+				v.AssociationFilterList = append(v.AssociationFilterList, e)
+			}
+			d.Count(k, len(v.AssociationFilterList), 1, 2147483647)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListCommandInvocationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CommandId":
+			v.CommandId = d.Text(k)
+			d.Length(k, v.CommandId, 36, 36)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "Filters":
+			v.Filters = []*CommandFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(CommandFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 5)
+		case "Details":
+			v.Details = d.Bool(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListCommandsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "CommandId":
+			v.CommandId = d.Text(k)
+			d.Length(k, v.CommandId, 36, 36)
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "Filters":
+			v.Filters = []*CommandFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(CommandFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 5)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListComplianceItemsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filters":
+			v.Filters = []*ComplianceStringFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(ComplianceStringFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "ResourceIds":
+			v.ResourceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ResourceIds = append(v.ResourceIds, *e)
+				}
+			}
+			d.Count(k, len(v.ResourceIds), 1, 2147483647)
+		case "ResourceTypes":
+			v.ResourceTypes = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.ResourceTypes = append(v.ResourceTypes, *e)
+				}
+			}
+			d.Count(k, len(v.ResourceTypes), 1, 2147483647)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListDocumentVersionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListDocumentsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "DocumentFilterList":
+			v.DocumentFilterList = []*DocumentFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(DocumentFilter)
+				e.DecodeQuery(d, k)
+				v.DocumentFilterList = append(v.DocumentFilterList, e)
+			}
+			d.Count(k, len(v.DocumentFilterList), 1, 2147483647)
+		case "Filters":
+			v.Filters = []*DocumentKeyValuesFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(DocumentKeyValuesFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 0, 6)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListInventoryEntriesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceId":
+			v.InstanceId = d.Text(k)
+		case "TypeName":
+			v.TypeName = d.Text(k)
+			d.Length(k, v.TypeName, 1, 100)
+		case "Filters":
+			v.Filters = []*InventoryFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(InventoryFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+			d.Count(k, len(v.Filters), 1, 5)
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceId != nil, n, "InstanceId")
+	d.Require(v.TypeName != nil, n, "TypeName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ListResourceComplianceSummariesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Filters":
+			v.Filters = []*ComplianceStringFilter{}
+			for _, k := range d.Items(k, "member") {
+				e := new(ComplianceStringFilter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "NextToken":
+			v.NextToken = d.Text(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+			d.InRange(k, v.MaxResults, 1, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -279,6 +1198,27 @@ func (v *ParametersFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.Key != nil, n, "Key")
 	d.Require(v.Values != nil, n, "Values")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *PatchOrchestratorFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 128)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
 }
 
 // DecodeQuery implements query.Decodable.
@@ -354,6 +1294,169 @@ func (v *RemoveTagsFromResourceRequest) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *ResumeSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SessionId":
+			v.SessionId = d.Text(k)
+			d.Length(k, v.SessionId, 1, 96)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SessionId != nil, n, "SessionId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SendCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceIds":
+			v.InstanceIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.InstanceIds = append(v.InstanceIds, *e)
+				}
+			}
+			d.Count(k, len(v.InstanceIds), 0, 50)
+		case "Targets":
+			v.Targets = []*Target{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "DocumentName":
+			v.DocumentName = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "DocumentHash":
+			v.DocumentHash = d.Text(k)
+			d.Length(k, v.DocumentHash, 0, 256)
+		case "DocumentHashType":
+			d.Default(k, "Sha256")
+		case "TimeoutSeconds":
+			v.TimeoutSeconds = d.Int(k, 32)
+			d.InRange(k, v.TimeoutSeconds, 30, 2592000)
+		case "Comment":
+			v.Comment = d.Text(k)
+			d.Length(k, v.Comment, 0, 100)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsParameterValueList []string
+				itemsParameterValueList = []string{}
+				for _, k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsParameterValueList = append(itemsParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsParameterValueList
+			}
+		case "OutputS3Region":
+			v.OutputS3Region = d.Text(k)
+			d.Length(k, v.OutputS3Region, 3, 20)
+		case "OutputS3BucketName":
+			d.Refuse(k)
+		case "OutputS3KeyPrefix":
+			d.Refuse(k)
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "ServiceRoleArn":
+			d.Refuse(k)
+		case "NotificationConfig":
+			d.Refuse(k, "false", "0")
+		case "CloudWatchOutputConfig":
+			if e := new(CloudWatchOutputConfig); d.Given(e, k) {
+				v.CloudWatchOutputConfig = e
+			}
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.DocumentName != nil, n, "DocumentName")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *SessionFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "key":
+			v.Key = d.Enum(k, valuesSessionFilterKey)
+		case "value":
+			v.Value = d.Text(k)
+			d.Length(k, v.Value, 1, 400)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Key != nil, n, "key")
+	d.Require(v.Value != nil, n, "value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StartAssociationsOnceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationIds":
+			v.AssociationIds = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.AssociationIds = append(v.AssociationIds, *e)
+				}
+			}
+			d.Count(k, len(v.AssociationIds), 1, 10)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AssociationIds != nil, n, "AssociationIds")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *StartSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Target":
+			v.Target = d.Text(k)
+			d.Length(k, v.Target, 1, 400)
+		case "DocumentName":
+			v.DocumentName = d.Text(k)
+		case "Reason":
+			v.Reason = d.Text(k)
+			d.Length(k, v.Reason, 1, 256)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsSessionManagerParameterValueList []string
+				itemsSessionManagerParameterValueList = []string{}
+				for _, k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsSessionManagerParameterValueList = append(itemsSessionManagerParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsSessionManagerParameterValueList
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Target != nil, n, "Target")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -370,6 +1473,43 @@ func (v *Tag) DecodeQuery(d *query.Decoder, n *query.Node) {
 	}
 	d.Require(v.Key != nil, n, "Key")
 	d.Require(v.Value != nil, n, "Value")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *Target) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Key":
+			v.Key = d.Text(k)
+			d.Length(k, v.Key, 1, 163)
+		case "Values":
+			v.Values = []string{}
+			for _, k := range d.Items(k, "member") {
+				if e := d.Text(k); e != nil {
+					v.Values = append(v.Values, *e)
+				}
+			}
+			d.Count(k, len(v.Values), 0, 50)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *TerminateSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "SessionId":
+			v.SessionId = d.Text(k)
+			d.Length(k, v.SessionId, 1, 96)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.SessionId != nil, n, "SessionId")
 }
 
 // DecodeQuery implements query.Decodable.
@@ -399,6 +1539,156 @@ func (v *UnlabelParameterVersionRequest) DecodeQuery(d *query.Decoder, n *query.
 	d.Require(v.Labels != nil, n, "Labels")
 }
 
+// DecodeQuery implements query.Decodable.
+func (v *UpdateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AssociationId":
+			v.AssociationId = d.Text(k)
+		case "Parameters":
+			v.Parameters = map[string][]string{}
+			for name, k := range d.Entries(k, "entry", "key", "value") {
+				var itemsParameterValueList []string
+				itemsParameterValueList = []string{}
+				for _, k := range d.Items(k, "member") {
+					if e := d.Text(k); e != nil {
+						itemsParameterValueList = append(itemsParameterValueList, *e)
+					}
+				}
+				v.Parameters[name] = itemsParameterValueList
+			}
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "ScheduleExpression":
+			v.ScheduleExpression = d.Text(k)
+			d.Length(k, v.ScheduleExpression, 1, 256)
+		case "OutputLocation":
+			d.Refuse(k, "false", "0")
+		case "Name":
+			v.Name = d.Text(k)
+		case "Targets":
+			v.Targets = []*Target{}
+			for _, k := range d.Items(k, "member") {
+				e := new(Target)
+				e.DecodeQuery(d, k)
+				v.Targets = append(v.Targets, e)
+			}
+			d.Count(k, len(v.Targets), 0, 5)
+		case "AssociationName":
+			v.AssociationName = d.Text(k)
+		case "AssociationVersion":
+			v.AssociationVersion = d.Text(k)
+		case "AutomationTargetParameterName":
+			d.Refuse(k)
+		case "MaxErrors":
+			v.MaxErrors = d.Text(k)
+			d.Length(k, v.MaxErrors, 1, 7)
+		case "MaxConcurrency":
+			v.MaxConcurrency = d.Text(k)
+			d.Length(k, v.MaxConcurrency, 1, 7)
+		case "ComplianceSeverity":
+			v.ComplianceSeverity = d.Enum(k, valuesAssociationComplianceSeverity)
+		case "SyncCompliance":
+			d.Default(k, "AUTO")
+		case "ApplyOnlyAtCronInterval":
+			v.ApplyOnlyAtCronInterval = d.Bool(k)
+		case "CalendarNames":
+			d.Refuse(k)
+		case "TargetLocations":
+			d.Refuse(k, "false", "0")
+		case "ScheduleOffset":
+			d.Refuse(k, "false", "0")
+		case "Duration":
+			d.Refuse(k, "false", "0")
+		case "TargetMaps":
+			d.Refuse(k, "false", "0")
+		case "AlarmConfiguration":
+			d.Refuse(k, "false", "0")
+		case "AssociationDispatchAssumeRole":
+			d.Refuse(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.AssociationId != nil, n, "AssociationId")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateDocumentDefaultVersionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Name":
+			v.Name = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Name != nil, n, "Name")
+	d.Require(v.DocumentVersion != nil, n, "DocumentVersion")
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *UpdateDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Content":
+			v.Content = d.Text(k)
+			d.Length(k, v.Content, 1, 2147483647)
+		case "Attachments":
+			d.Refuse(k, "false", "0")
+		case "Name":
+			v.Name = d.Text(k)
+		case "DisplayName":
+			v.DisplayName = d.Text(k)
+			d.Length(k, v.DisplayName, 0, 1024)
+		case "VersionName":
+			v.VersionName = d.Text(k)
+		case "DocumentVersion":
+			v.DocumentVersion = d.Text(k)
+		case "DocumentFormat":
+			v.DocumentFormat = d.Enum(k, valuesDocumentFormat)
+		case "TargetType":
+			v.TargetType = d.Text(k)
+			d.Length(k, v.TargetType, 0, 200)
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.Content != nil, n, "Content")
+	d.Require(v.Name != nil, n, "Name")
+}
+
+var valuesAssociationComplianceSeverity = []string{"CRITICAL", "HIGH", "MEDIUM", "LOW", "UNSPECIFIED"}
+
+var valuesAssociationExecutionFilterKey = []string{"ExecutionId", "Status", "CreatedTime"}
+
+var valuesAssociationExecutionTargetsFilterKey = []string{"Status", "ResourceId", "ResourceType"}
+
+var valuesAssociationFilterKey = []string{"InstanceId", "Name", "AssociationId", "AssociationStatusName", "LastExecutedBefore", "LastExecutedAfter", "AssociationName", "ResourceGroupName", "CloudConnectorId"}
+
+var valuesAssociationFilterOperatorType = []string{"EQUAL", "LESS_THAN", "GREATER_THAN"}
+
+var valuesCommandFilterKey = []string{"InvokedAfter", "InvokedBefore", "Status", "ExecutionStage", "DocumentName"}
+
+var valuesComplianceQueryOperatorType = []string{"EQUAL", "NOT_EQUAL", "BEGIN_WITH", "LESS_THAN", "GREATER_THAN"}
+
+var valuesDocumentFilterKey = []string{"Name", "Owner", "PlatformTypes", "DocumentType"}
+
+var valuesDocumentFormat = []string{"YAML", "JSON", "TEXT"}
+
+var valuesDocumentPermissionType = []string{"Share"}
+
+var valuesDocumentType = []string{"Command", "Policy", "Automation", "Session", "Package", "ApplicationConfiguration", "ApplicationConfigurationSchema", "DeploymentStrategy", "ChangeCalendar", "Automation.ChangeTemplate", "ProblemAnalysis", "ProblemAnalysisTemplate", "CloudFormation", "ConformancePackTemplate", "QuickSetup", "ManualApprovalPolicy", "AutoApprovalPolicy"}
+
+var valuesInstanceInformationFilterKey = []string{"InstanceIds", "AgentVersion", "PingStatus", "PlatformTypes", "ActivationIds", "IamRole", "ResourceType", "AssociationStatus"}
+
+var valuesInventoryQueryOperatorType = []string{"Equal", "NotEqual", "BeginWith", "LessThan", "GreaterThan", "Exists"}
+
 var valuesParameterTier = []string{"Standard", "Advanced", "Intelligent-Tiering"}
 
 var valuesParameterType = []string{"String", "StringList", "SecureString"}
@@ -406,6 +1696,10 @@ var valuesParameterType = []string{"String", "StringList", "SecureString"}
 var valuesParametersFilterKey = []string{"Name", "Type", "KeyId"}
 
 var valuesResourceTypeForTagging = []string{"Document", "ManagedInstance", "MaintenanceWindow", "Parameter", "PatchBaseline", "OpsItem", "OpsMetadata", "Automation", "Association", "CloudConnector"}
+
+var valuesSessionFilterKey = []string{"InvokedAfter", "InvokedBefore", "Target", "Owner", "Status", "SessionId", "AccessType"}
+
+var valuesSessionState = []string{"Active", "History"}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *AddTagsToResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -422,6 +1716,52 @@ func (v *AddTagsToResourceRequest) RequestTags() (out []query.Tag) {
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CancelCommandRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CancelCommandRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateAssociationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateAssociationRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *CreateDocumentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *CreateDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// RequestTags implements wire.Tagging.
+func (v *CreateDocumentRequest) RequestTags() (out []query.Tag) {
+	for _, t := range v.Tags {
+		out = append(out, query.Tag{Key: t.Key, Value: t.Value})
+	}
+	return out
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteAssociationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DeleteDocumentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DeleteDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DeleteParameterRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -434,10 +1774,94 @@ func (v *DeleteParametersRequest) AsksDryRun() (asked, has bool) { return false,
 func (v *DeleteParametersRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAssociationExecutionTargetsRequest) AsksDryRun() (asked, has bool) {
+	return false, false
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAssociationExecutionTargetsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAssociationExecutionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAssociationExecutionsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeAssociationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeDocumentPermissionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeDocumentPermissionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeDocumentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeInstanceInformationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstanceInformationRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeInstancePatchStatesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstancePatchStatesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeInstancePatchesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeInstancePatchesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeParametersRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *DescribeParametersRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeSessionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeSessionsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetCommandInvocationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetCommandInvocationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetConnectionStatusRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetConnectionStatusRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *GetDocumentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *GetDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *GetParameterHistoryRequest) AsksDryRun() (asked, has bool) { return false, false }
@@ -470,6 +1894,56 @@ func (v *LabelParameterVersionRequest) AsksDryRun() (asked, has bool) { return f
 func (v *LabelParameterVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListAssociationsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListAssociationsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListCommandInvocationsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListCommandInvocationsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListCommandsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListCommandsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListComplianceItemsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListComplianceItemsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListDocumentVersionsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListDocumentVersionsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListDocumentsRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListDocumentsRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListInventoryEntriesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListInventoryEntriesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ListResourceComplianceSummariesRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ListResourceComplianceSummariesRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *ListTagsForResourceRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
@@ -499,7 +1973,57 @@ func (v *RemoveTagsFromResourceRequest) Idempotency() (token *string, has bool) 
 func (v *RemoveTagsFromResourceRequest) RemovedTagKeys() []string { return v.TagKeys }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *ResumeSessionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *ResumeSessionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *SendCommandRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *SendCommandRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartAssociationsOnceRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartAssociationsOnceRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *StartSessionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *StartSessionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *TerminateSessionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *TerminateSessionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UnlabelParameterVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *UnlabelParameterVersionRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateAssociationRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateAssociationRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateDocumentDefaultVersionRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateDocumentDefaultVersionRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *UpdateDocumentRequest) AsksDryRun() (asked, has bool) { return false, false }
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *UpdateDocumentRequest) Idempotency() (token *string, has bool) { return nil, false }

@@ -122,9 +122,10 @@ func (g *generator) decodeItem(keep, name string, enums map[string]bool) {
 	case "structure":
 		g.printf("e := new(%s)\ne.DecodeQuery(d, k)\n"+keep, name, "e")
 	case "list", "map":
-		g.printf("var e %s\n", g.itemType(name))
-		g.decodeItems("e", name, false, enums)
-		g.printf(keep, "e")
+		items := "items" + name // its own items are called e
+		g.printf("var %s %s\n", items, g.itemType(name))
+		g.decodeItems(items, name, false, enums)
+		g.printf(keep, items)
 	case "blob":
 		g.printf("if e := %s; e != nil {\n"+keep+"}\n", g.scalar(name, true, enums), "e")
 	default:

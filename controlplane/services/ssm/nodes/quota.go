@@ -1,0 +1,33 @@
+package nodes
+
+import (
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// The quotas on commands and sessions are Mica's own.
+var (
+	quotaDocuments = quota.Quota{
+		Name: "ssm-documents", Default: 500, Error: "DocumentLimitExceeded", Noun: "documents", AWS: "ssm", Title: "Documents",
+	}
+	quotaAssociations = quota.Quota{
+		Name: "ssm-associations", Default: 100, Error: "AssociationLimitExceeded", Noun: "associations", AWS: "ssm", Title: "Associations",
+	}
+	quotaCommands = quota.Quota{
+		Name: "ssm-active-commands", Default: 100, Error: "ResourceLimitExceededException", Noun: "unfinished commands",
+		AWS: "ssm", Title: "Unfinished commands",
+	}
+	quotaSessions = quota.Quota{
+		Name: "ssm-active-sessions", Default: 100, Error: "ResourceLimitExceededException", Noun: "active sessions",
+		AWS: "ssm", Title: "Active sessions",
+	}
+)
+
+// checkQuota returns an error unless the caller may have one more.
+func (s *service) checkQuota(c *action.Call, q *quota.Quota, have int) error {
+	if limit := s.limits.Of(c, c.Account, c.Region, q); have >= limit {
+		return apierr.New(q.Error, "You have reached the limit of %d %s in %s. Ask the operator to raise the quota %s.", limit, q.Noun, c.Region, q.Name)
+	}
+	return nil
+}
