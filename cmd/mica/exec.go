@@ -1,0 +1,133 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/guestexec"
+)
+
+// The API returns only this many bytes of a command's standard output and standard error.
+const execStdoutLimit, execStderrLimit = 24000, 8000
+
+// exitStatus is an error that only sets the program's exit status.
+type exitStatus int
+
+// Error implements error.
+func (s exitStatus) Error() string { return fmt.Sprintf("exit status %d", int(s)) }
+
+func execCommand() *cobra.Command {
+	var timeout time.Duration
+	c := &cobra.Command{
+		Use: "exec NAME|ID -- COMMAND [ARG...]", Short: "Run a command in an instance as root, without SSH", Args: cobra.MinimumNArgs(2),
+		Long: "Run a command in an instance with Run Command. Print its output when it has ended, and exit with its status.\n" +
+			"A single argument is a shell script. Several arguments are a program and its arguments. Ctrl-C cancels the command.\n\n" +
+			"The guest needs qemu-guest-agent, and the instance needs a role with the policy AmazonSSMManagedInstanceCore.",
+		Example: "  mica exec web -- systemctl restart nginx\n  mica exec web -- 'df -h | grep vda'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if timeout < time.Second || timeout > 48*time.Hour {
+				return errors.New("--timeout must be from 1s to 48h")
+			}
+			client, err := newAWSClient(cmd)
+			if err != nil {
+				return err
+			}
+			i, err := client.findInstance(cmd.Context(), args[0])
+			if err != nil {
+				return err
+			}
+			id, err := client.sendCommand(context.WithoutCancel(cmd.Context()), i.ID, execScript(args[1:]), timeout)
+			if err != nil {
+				return err
+			}
+			if err = client.awaitCommand(cmd, id, i.ID); cmd.Context().Err() != nil {
+				return client.cancelCommand(context.WithoutCancel(cmd.Context()), id)
+			}
+			return err
+		},
+	}
+	c.Flags().DurationVar(&timeout, "timeout", time.Hour, "stop the command after this time")
+	clientFlags(c)
+	return c
+}
+
+// execScript turns a command line into a shell script.
+func execScript(args []string) string {
+	if len(args) == 1 {
+		return args[0]
+	}
+	words := make([]string, len(args))
+	for i, arg := range args {
+		words[i] = strings.ReplaceAll(guestexec.Quote(arg), "{", "{''") // so that {{ssm:NAME}} stays text
+	}
+	return strings.Join(words, " ")
+}
+
+// sendCommand makes only one attempt. SendCommand has no client token, so a retry could run the command twice.
+func (c *awsClient) sendCommand(ctx context.Context, instance, script string, timeout time.Duration) (id string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	body, err := json.Marshal(map[string]any{
+		"DocumentName": "AWS-RunShellScript", "InstanceIds": []string{instance}, "Comment": "mica exec", "TimeoutSeconds": 120,
+		"Parameters": map[string][]string{"commands": {script}, "executionTimeout": {strconv.Itoa(int(timeout.Seconds()))}},
+	})
+	if err != nil {
+		return "", err
+	}
+	header := map[string]string{"Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": "AmazonSSM.SendCommand"}
+	body, _, err = c.once(ctx, "ssm", http.MethodPost, "/", header, body)
+	if refused, ok := errors.AsType[errRefused](err); ok {
+		return "", refused.error
+	} else if err != nil {
+		return "", fmt.Errorf("%w; the command may have been accepted, so check `aws ssm list-commands` before you try again", err)
+	}
+	var out struct{ Command struct{ CommandID string } }
+	err = json.Unmarshal(body, &out)
+	return out.Command.CommandID, err
+}
+
+func (c *awsClient) cancelCommand(ctx context.Context, id string) error {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	if err := c.callJSON(ctx, "ssm", "AmazonSSM.CancelCommand", map[string]any{"CommandId": id}, nil); err != nil {
+		return fmt.Errorf("command %s may still be running: %w", id, err)
+	}
+	return fmt.Errorf("command %s is being cancelled", id)
+}
+
+// awaitCommand waits until a command has ended, and prints its output.
+func (c *awsClient) awaitCommand(cmd *cobra.Command, id, instance string) error {
+	var out struct {
+		StatusDetails, StandardOutputContent, StandardErrorContent string
+		ResponseCode                                               int
+	}
+	unfinished := []string{"", "Pending", "InProgress", "Delayed", "Cancelling"}
+	for pause := 100 * time.Millisecond; slices.Contains(unfinished, out.StatusDetails); pause = min(pause*3/2, time.Second) {
+		time.Sleep(pause)
+		err := c.callJSON(cmd.Context(), "ssm", "AmazonSSM.GetCommandInvocation", map[string]any{"CommandId": id, "InstanceId": instance}, &out)
+		if err != nil {
+			return fmt.Errorf("command %s may still be running: %w", id, err)
+		}
+	}
+	fmt.Fprint(cmd.OutOrStdout(), out.StandardOutputContent)
+	fmt.Fprint(cmd.ErrOrStderr(), out.StandardErrorContent)
+	if len(out.StandardOutputContent) >= execStdoutLimit || len(out.StandardErrorContent) >= execStderrLimit {
+		fmt.Fprintf(cmd.ErrOrStderr(), "\nmica: the output was cut off; all of it is in /var/lib/mica/commands/%s.0 in the guest\n", id)
+	}
+	switch {
+	case out.StatusDetails == "Success":
+		return nil
+	case out.StatusDetails == "Failed" && out.ResponseCode > 0 && out.ResponseCode < 256:
+		return exitStatus(out.ResponseCode)
+	}
+	return fmt.Errorf("command %s ended with the status %s", id, out.StatusDetails)
+}
