@@ -140,6 +140,10 @@ var others = []func(store.Write) string{
 	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
 	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),
 	accountOf(store.SpotRequests, func(r *model.SpotRequest) string { return r.Account }),
+	accountOf(store.Commands, func(r *model.Command) string { return r.Account }),
+	accountOf(store.SSMDocuments, func(r *model.SSMDocument) string { return r.Account }),
+	accountOf(store.SSMAssociations, func(r *model.SSMAssociation) string { return r.Account }),
+	accountOf(store.SSMSessions, func(r *model.SSMSession) string { return r.Account }),
 	accountOf(store.Hosts, func(*model.Host) string { return everybody }),
 }
 

@@ -33,6 +33,7 @@ function Page(): VNode {
   if (place === "accounts") return <Later key={place} load={async () => (await import("./pages/accounts.tsx")).Accounts} with={{}} />;
   if (place === "find") return <Later key={place} load={async () => (await import("./pages/find.tsx")).Find} with={{}} />;
   if (place === "scaling") return <Later key={`${place} ${id} ${tab}`} load={async () => (await import("./pages/scaling.tsx")).Scaling} with={{ region: id, name: decodeURIComponent(tab) }} />;
+  if (place === "commands") return <Later key={`${place} ${tab}`} load={async () => (await import("./pages/commands.tsx")).Commands} with={{ region: id, id: tab }} />;
   if (place === "monitoring") return <Later key={`${place} ${id}`} load={async () => (await import("./pages/monitoring.tsx")).Monitoring} with={{ name: decodeURIComponent(id) }} />;
   if (place === "account") return <Later key={place} load={async () => (await import("./pages/account.tsx")).Account} with={{ tab: id }} />;
   if (place === "learn") return <Later key={place} load={async () => (await import("./pages/learn.tsx")).Learn} with={{ lesson: id }} />;

@@ -27,7 +27,7 @@ const some = (names: readonly string[]): string => `${names.slice(0, 3).join(", 
 export const states = { running: "running", pending: "starting", stopping: "stopping", stopped: "stopped", moving: "migrating", failed: "failed", terminated: "terminated" } as const;
 
 export const words = {
-  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", images: "Images", scaling: "Scaling", monitoring: "Monitoring", access: "Access", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
+  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", images: "Images", scaling: "Scaling", commands: "Commands", monitoring: "Monitoring", access: "Access", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
   find: "Search by name, ID or tag",
   launch: "Launch",
   same: "Equivalent command",
@@ -141,6 +141,7 @@ export const words = {
       "/network/lans": ["Connect instances to your LAN", "vlan home dhcp mdns outpost bridge"],
       "/storage": ["Snapshot or delete a volume", "disk backup"],
       "/scaling": ["Create a load balancer or Auto Scaling group", "resize listener target health spot"],
+      "/commands": ["Run a command or patch instances", "ssm systems manager document association inventory session"],
       "/monitoring": ["Create or mute an alarm", "metrics dashboard graph notification topic email webhook"],
       "/access": ["Create a user, role or access key", "iam policy check permissions key pair"],
       "/account/security": ["Change your password or MFA", "two-factor authenticator"],

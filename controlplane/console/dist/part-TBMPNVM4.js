@@ -1,0 +1,1 @@
+import{c as m}from"/console/part-URRXNI66.js";import{U as o,b as r,ba as t,ea as n}from"/console/part-KOLX4JTE.js";function l({label:e,form:i}){let[,p,s]=n();return o(r,{children:[o(t,{of:p}),o("button",{class:"btn small",onClick:()=>s(async()=>m(await i())),children:[e,"…"]})]})}export{l as a};
