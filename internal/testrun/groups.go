@@ -42,9 +42,12 @@ var groups = []group{
 		covers:  []string{"controlplane/console"},
 	},
 	{
-		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6", minutes: 40, parallel: 2,
-		prepare: []string{"deploy/cached-guest.sh debian"},
-		covers:  []string{"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp"},
+		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command", minutes: 43, parallel: 2,
+		prepare: []string{"deploy/cached-guest.sh debian", "deploy/install-session-plugin.sh"},
+		covers: []string{
+			"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp",
+			"controlplane/services/ssm/guest", "internal/datachannel", "internal/guestexec",
+		},
 	},
 	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks", minutes: 11,
