@@ -91,6 +91,10 @@ func (m *Mica) awaitCommand(command, instance string) string {
 // checkExactlyOnce kills Mica after the guest has started a command but before the host has reported that. It kills Mica
 // again while the command runs, and restarts the guest's agent too.
 func checkExactlyOnce(t *testing.T, m *Mica, id string) {
+	testkit.Wait(t, 3*patience, "a recent ping, so that the next ping does not reach the failpoint first", func() bool {
+		at, err := time.Parse(time.RFC3339, m.ssm("CaptureTime", "list-inventory-entries", "--instance-id", id, "--type-name", "AWS:InstanceInformation"))
+		return err == nil && time.Since(at) < 4*time.Minute
+	})
 	m.Kill()
 	m.arm(t, "guestexec.ran")
 	_, _ = m.AWS("ssm", "send-command", "--instance-ids", id, "--document-name", "AWS-RunShellScript", "--comment", "once", "--parameters",
@@ -110,9 +114,10 @@ func checkExactlyOnce(t *testing.T, m *Mica, id string) {
 }
 
 func checkSessions(t *testing.T, m *Mica, id, plugin string) {
+	ca := filepath.Join(m.Dir, "data", "pki", "ca.pem")
 	start := func(args ...string) *testkit.Interactive {
-		cmd := exec.Command("/usr/bin/aws", append([]string{"--endpoint-url", "http://" + m.HTTP, "ssm", "start-session", "--target", id}, args...)...)
-		cmd.Env = append(m.Env(), "PATH="+filepath.Dir(plugin)+":"+os.Getenv("PATH"), "TMPDIR="+m.Dir)
+		cmd := exec.Command("/usr/bin/aws", append([]string{"--endpoint-url", "https://" + m.HTTPS, "ssm", "start-session", "--target", id}, args...)...)
+		cmd.Env = append(m.Env(), "PATH="+filepath.Dir(plugin)+":"+os.Getenv("PATH"), "TMPDIR="+m.Dir, "AWS_CA_BUNDLE="+ca, "SSL_CERT_FILE="+ca)
 		return testkit.Interact(t, cmd)
 	}
 	shell := start()

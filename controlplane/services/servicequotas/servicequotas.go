@@ -69,6 +69,7 @@ var serviceNames = map[string]string{
 	"ebs":     "Amazon Elastic Block Store (Amazon EBS)",
 	"ec2":     "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"route53": "Amazon Route 53",
+	"ssm":     "AWS Systems Manager",
 	"vpc":     "Amazon Virtual Private Cloud (Amazon VPC)",
 }
 
