@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/url"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -40,8 +41,9 @@ type Router struct {
 }
 
 type route struct {
-	peer  http.RoundTripper // nil is this server
-	until time.Time
+	peer     http.RoundTripper // nil is this server
+	until    time.Time
+	renewing atomic.Bool
 }
 
 // NewStore returns the ID of this server's store, and creates the store if necessary.
@@ -80,10 +82,20 @@ func sendToPeer(peer http.RoundTripper, store string, req *http.Request) (*http.
 	return resp, err
 }
 
+// find renews an old route in the background, because a search waits for the servers that are down.
 func (r *Router) find(ctx context.Context, store string) (http.RoundTripper, error) {
-	if known, ok := r.routes.Load(store); ok && time.Now().Before(known.(route).until) {
-		return known.(route).peer, nil
+	stored, ok := r.routes.Load(store)
+	if !ok || time.Since(stored.(*route).until) > routeLife {
+		return r.search(ctx, store)
 	}
+	known := stored.(*route)
+	if time.Now().After(known.until) && !known.renewing.Swap(true) {
+		go r.search(context.Background(), store) // if it fails, a later request searches and reports why
+	}
+	return known.peer, nil
+}
+
+func (r *Router) search(ctx context.Context, store string) (http.RoundTripper, error) {
 	servers := []http.RoundTripper{nil}
 	if r.Servers != nil {
 		servers = r.Servers()
@@ -99,7 +111,7 @@ func (r *Router) find(ctx context.Context, store string) (http.RoundTripper, err
 	for i, peer := range servers {
 		err := <-answers[i]
 		if err == nil {
-			r.routes.Store(store, route{peer, time.Now().Add(routeLife)})
+			r.routes.Store(store, &route{peer: peer, until: time.Now().Add(routeLife)})
 			return peer, nil
 		}
 		errs = append(errs, err)

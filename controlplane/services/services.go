@@ -61,7 +61,7 @@ func New(c Config) *kit.Env {
 		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,
-		ssm.New,
+		ssm.With(c.EC2.Quotas, c.Logs),
 		sts.New,
 		tagging.New,
 	)

@@ -79,6 +79,9 @@ func identityOf(r *http.Request, id *auth.Identity) action.Identity {
 	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
 		who.User = user
 	}
+	if id.Service == "ssm" {
+		who.Origin = baseURL(r)
+	}
 	if id.Session != nil {
 		who.User = id.UserID // of a role's there is none
 	}

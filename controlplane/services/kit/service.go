@@ -4,6 +4,7 @@ package kit
 
 import (
 	"context"
+	"io"
 	"log/slog"
 	"maps"
 	"net/netip"
@@ -104,6 +105,8 @@ type Env struct {
 	Command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 	// Objects reaches the stores of S3 objects.
 	Objects objects.Stores
+	// GuestStream starts a script in a guest, and returns the other end of its descriptor 3.
+	GuestStream func(ctx context.Context, host string, script *agentpb.GuestExec) (io.ReadWriteCloser, error)
 
 	// The remaining fields connect services to each other. Install and the services' constructors set them.
 
@@ -114,6 +117,9 @@ type Env struct {
 	// Bucket returns a client for any account's bucket, or nil. The client checks the owner's quota, but no permissions.
 	// The service s3 sets it.
 	Bucket func(r store.Reader, name string) *objects.Bucket
+	// OpenSession returns the data channel of a Session Manager session, once. It works only on the leader, and its caller
+	// must have checked the session's token. The service ssm sets it.
+	OpenSession func(ctx context.Context, db store.DB, id string) (io.ReadWriteCloser, error)
 	// Types answers questions about instance types. The service ec2 sets it.
 	Types InstanceTypes
 	// Alarms are the actions that alarms can take. Each service adds its own.

@@ -69,7 +69,9 @@ var serviceNames = map[string]string{
 	"ebs":            "Amazon Elastic Block Store (Amazon EBS)",
 	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"route53":        "Amazon Route 53",
+	"s3":             "Amazon Simple Storage Service (Amazon S3)",
 	"secretsmanager": "AWS Secrets Manager",
+	"ssm":            "AWS Systems Manager",
 	"vpc":            "Amazon Virtual Private Cloud (Amazon VPC)",
 }
 

@@ -4,6 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/ssm/nodes"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -14,6 +15,7 @@ var tagIndex = kit.TagIndex{
 		for row := range store.Parameters.By(c, "owner", store.Key(c.Account, c.Region)) {
 			all[parameterARN(row.Account, row.Region, row.Name)] = row.Tags
 		}
+		nodes.ListTagged(c, all)
 	},
 	Tag: func(t kit.TagTarget, tags model.Tags) error {
 		kind, id := taggedResource(t)
@@ -28,5 +30,11 @@ var tagIndex = kit.TagIndex{
 
 // taggedResource returns the ResourceType and ResourceId by which the tag actions know a resource.
 func taggedResource(t kit.TagTarget) (kind, id string) {
+	switch prefix, name := t.Parsed().Split(); prefix {
+	case "document":
+		return "Document", name
+	case "association":
+		return "Association", name
+	}
 	return ssm.ResourceTypeForTaggingParameter, t.ARN
 }
