@@ -58,6 +58,7 @@ func New(c Config) *kit.Env {
 		rbin.New,
 		route53.With(c.Route53, regions, c.EC2.Quotas),
 		s3.With(regions, c.EC2.Quotas),
+		s3.Control,
 		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,

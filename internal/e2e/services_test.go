@@ -60,7 +60,8 @@ func TestEveryServiceByCLI(t *testing.T) {
 			continue // they need a real guest (TestSystemsManager)
 		}
 		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
-		if a.Service != "ec2" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" && !slices.Contains(absentBucketSettings, a.Name) {
+		// S3 Control needs a host name, and is newer than Debian's CLI (TestBucketTagsThroughS3Control).
+		if a.Service != "ec2" && a.Service != "s3control" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" && !slices.Contains(absentBucketSettings, a.Name) {
 			wantCalled(a.Of.Signs, a.Name)
 		}
 	}

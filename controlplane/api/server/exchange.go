@@ -210,6 +210,9 @@ func (c *exchange) admit(ctx context.Context) error {
 		return err
 	}
 	services := c.s.registry.Signed(c.who.Service)
+	if c.s3 != nil {
+		services = []*wire.Service{c.service}
+	}
 	if len(services) == 0 {
 		return protocol.ErrAbsent(c.who.Service)
 	}

@@ -95,7 +95,7 @@ func (c *exchange) serveS3() {
 	c.service, c.speaks = c.s.registry.Service(protocol.S3), protocol.RESTXML
 	c.w.Header().Set("x-amz-request-id", c.id)
 	route, err := c.admitS3()
-	if err == nil && !c.service.Streams(route.Action) {
+	if err == nil && (route == nil || !c.service.Streams(route.Action)) {
 		c.serveAction()
 		return
 	}
@@ -109,10 +109,15 @@ func (c *exchange) serveS3() {
 	}
 }
 
-// admitS3 checks the signature, moves a bucket from the host name into the path, and finds the operation.
+// admitS3 checks the signature, moves a bucket from the host name into the path, and finds S3's route. A request
+// for S3 Control has none.
 func (c *exchange) admitS3() (*protocol.Route, error) {
 	sent, inHost := c.r, c.s.hostBucket(c.r.Host)
 	c.r = sent.Clone(sent.Context())
+	// S3 Control signs like S3, and has the account in its host name.
+	if control := c.s.registry.Service("s3control"); control != nil && (sent.Header.Get("X-Amz-Account-Id") != "" || inHost == "" && control.Addressed(sent)) {
+		c.service, inHost = control, ""
+	}
 	if inHost != "" {
 		c.r.URL.Path, c.r.URL.RawPath = "/"+inHost+sent.URL.Path, ""
 	}
@@ -121,10 +126,8 @@ func (c *exchange) admitS3() (*protocol.Route, error) {
 		c.w.Header().Set("x-amz-bucket-region", b.Region)
 	}
 	verifier, ok := c.s.auth.(s3Authenticator)
-	if !ok || sent.Header.Get("X-Amz-Account-Id") != "" { // S3 Control signs like S3, but has another form of errors
-		c.service = protocol.Absent("s3control", true, sent)
-		// Terraform then reads a bucket's tags with S3's own action.
-		return nil, apierr.WithStatus(http.StatusNotImplemented, "NotImplemented", "This cloud does not support S3 Control.")
+	if !ok {
+		return nil, protocol.ErrAbsent(protocol.S3)
 	}
 	var err error
 	if c.who, c.s3, err = verifier.AuthenticateS3(sent, inHost); err != nil {
@@ -137,7 +140,7 @@ func (c *exchange) admitS3() (*protocol.Route, error) {
 		c.who.Region = c.s.cfg.Regions[0]
 	}
 	switch route := c.service.S3Route(c.r); {
-	case route != nil:
+	case route != nil || c.service.Name != protocol.S3:
 		return route, nil
 	case c.r.Method == http.MethodPost && name != "" && key == "":
 		return nil, apierr.New("UnsupportedOperation", "Uploads from HTML forms are not supported. Use a presigned PUT request.")

@@ -158,3 +158,21 @@ func TestPresignedRequestsCannotBeChanged(t *testing.T) {
 	c.equal(try(time.Now(), func(r *http.Request) { r.Header.Set("x-amz-copy-source", "data/secret") }), "SignatureDoesNotMatch")
 	c.has("/data/inbox", "")
 }
+
+func TestBucketTagsThroughS3Control(t *testing.T) {
+	c, path := newCloud(t), " /v20180820/tags/arn%3Aaws%3As3%3A%3A%3Adata"
+	headers := []string{"Host: " + servicetest.Account + ".cloud.test", "x-amz-account-id: " + servicetest.Account}
+	refused := []client{c.root(servicetest.Operator), c.anonymous(), c.user("reader", `{"Effect":"Allow","Action":"s3:Get*","Resource":"*"}`)}
+	c.ok("PUT /data?tagging", tagging)
+	for _, step := range [][3]string{
+		{"POST" + path, "<TagResourceRequest><Tags><Tag><Key>stage</Key><Value>b</Value></Tag></Tags></TagResourceRequest>"},
+		{"GET" + path, "", "stage team"},
+		{"DELETE" + path + "?tagKeys=team&tagKeys=other"},
+	} {
+		for _, as := range refused {
+			c.equal(as.do(step[0], step[1], headers...).all("Code"), "AccessDenied")
+		}
+		c.equal(c.ok(step[0], step[1], headers...).all("Key"), step[2])
+	}
+	c.equal(c.ok("GET /data?tagging", "").all("Key"), "stage")
+}

@@ -69,7 +69,6 @@ func TestAbsentFeaturesAreRefused(t *testing.T) {
 	c.fails("InvalidArgument", "DELETE /data?future", "")
 	c.fails("NotImplemented", "PUT /data?encryption", sampleBodies["PutBucketEncryption"])
 	c.fails("NoSuchKey", "GET /data/key", "")
-	c.equal(c.do("GET /v20180820/tags/x", "", "x-amz-account-id: 1").all("/Type><Code"), "NotImplemented")
 }
 
 func TestVirtualHosts(t *testing.T) {

@@ -39,6 +39,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"secretsmanager":       {"ListSecrets", `{"MaxResults": 101}`, "InvalidParameterException"},
 		"tagging":              {"GetTagValues", `{"Key": "` + long + `"}`, "InvalidParameterException"},
 		"s3":                   {"ListBuckets", `{"max-buckets": 0}`, "InvalidArgument"},
+		"s3control":            {"ListTagsForResource", `{"resourceArn": "` + long + `"}`, "InvalidRequest"},
 		"sns":                  {"ListTagsForResource", "ResourceArn=" + long, "InvalidParameter"},
 		"ssm":                  {"DescribeParameters", `{"MaxResults": 51}`, "ValidationException"},
 		"sts":                  {"GetSessionToken", "DurationSeconds=1", "ValidationError"},

@@ -36,7 +36,7 @@ func (b *bench) furnish(service *wire.Service) {
 func (s Subject) unseen(t *testing.T) {
 	const stranger, rounds = "999999999999", 20
 	for service := range s.Registry.Services() {
-		if ofEC2(service) || service.Name == protocol.S3 { // bucket names are public; package gateway tests all of S3's operations
+		if ofEC2(service) || service.Signs == protocol.S3 { // bucket names are public; package gateway tests all of S3's operations
 			continue
 		}
 		changes := false

@@ -44,7 +44,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		env.Bucket = a.bucketNamed
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
-			Tags: tagsOf, TagIndex: tagIndex, TagKey: "s3:BucketTag", ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
+			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{a.expiryLoop()}, Findings: a.findings,
 		}
 	}

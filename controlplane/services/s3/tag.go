@@ -12,6 +12,9 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
+// tagKey is S3's own name for aws:ResourceTag.
+const tagKey = "s3:BucketTag"
+
 var tagRule = kit.TagRule{Invalid: "InvalidTag"}
 
 func registerTags(r *kit.Registry) {

@@ -96,7 +96,7 @@ func (s *Service) AppendError(b []byte, p Protocol, e *apierr.Error, requestID s
 		b = xmlenc.Text(b, "<RequestID>", requestID)
 		return append(b, "</Response>"...)
 	}
-	if p == RESTXML && s.Signs == S3 { // only S3 has no element around the error
+	if p == RESTXML && s.Name == S3 { // only S3 has no element around the error
 		b = append(b, "<Error>"...)
 		b = xmlenc.Text(b, "<Code>", e.Code)
 		b = xmlenc.Text(b, "<Message>", e.Message)

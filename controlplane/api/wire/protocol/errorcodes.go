@@ -51,7 +51,7 @@ func (s *Service) Refusal(e *apierr.Error) *apierr.Error {
 	out := *e
 	violates := slices.Contains(violations, e.Code) || s.Protocols[0] == RESTXML && e.Code == "SerializationException"
 	codes := refusals[s.Protocols[0]]
-	if s.Name == S3 {
+	if s.Signs == S3 {
 		codes = inS3
 	}
 	if own, ok := codes[e.Code]; ok {

@@ -51,7 +51,7 @@ func (r *Route) match(path string) (url.Values, bool) {
 
 // route finds the route of a request. The one with most words of its own wins.
 func (s *Service) route(r *http.Request) (best *Route, members url.Values) {
-	if s.Signs == S3 {
+	if s.Name == S3 {
 		members = url.Values{}
 		if bucket, _ := SplitS3Path(r.URL.Path); bucket != "" {
 			members.Set("Bucket", bucket)
@@ -87,7 +87,7 @@ func (s *Service) readREST(p Protocol, r *http.Request, body []byte) (*Request, 
 	if route == nil {
 		return out, nil // an action that AWS lacks
 	}
-	if s.Signs == S3 {
+	if s.Name == S3 {
 		form.Del("x-id") // SDKs repeat the operation's name
 	}
 	for _, name := range route.Selectors {

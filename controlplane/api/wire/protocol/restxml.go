@@ -25,7 +25,7 @@ func (s *Service) appendRESTXMLAnswer(b []byte, action string, out Output) []byt
 		b = appendHead(b, out)
 	}
 	root := action + "Response"
-	if s.Signs == S3 {
+	if s.Name == S3 {
 		root = s.Routes[slices.IndexFunc(s.Routes, func(r Route) bool { return r.Action == action })].AnswerRoot
 	}
 	if root != "" {

@@ -67,7 +67,7 @@ var S3Streamed = []string{
 
 // Streams reports whether an operation of the service is in S3Streamed.
 func (s *Service) Streams(name string) bool {
-	return s.Signs == S3 && slices.Contains(S3Streamed, name)
+	return s.Name == S3 && slices.Contains(S3Streamed, name)
 }
 
 var inS3 = map[string]apierr.Error{

@@ -67,7 +67,7 @@ func (s *Service) Knows(name string) bool {
 
 // Action is an action's name in policies, such as ec2:RunInstances.
 func (s *Service) Action(name string) string {
-	if s.Signs == S3 {
+	if s.Name == S3 {
 		name = cmp.Or(S3Permissions[name], name)
 	}
 	return s.Policy + ":" + name
@@ -108,7 +108,7 @@ func (s *Service) Spoken(r *http.Request) Protocol {
 // Addressed reports whether a request's head names the service, as it does where no form has the
 // action.
 func (s *Service) Addressed(r *http.Request) bool {
-	if route, _ := s.route(r); route != nil && s.Signs != S3 { // S3 has a route for every path
+	if route, _ := s.route(r); route != nil && s.Name != S3 { // S3 has a route for every path
 		return true
 	}
 	return s.Target != "" && (s.isTarget(r.Header.Get(target)) || strings.HasPrefix(r.URL.Path, "/service/"+s.Target+"/"))

@@ -11,6 +11,7 @@ func init() {
 		do[s3.CreateBucketOutput](w, "s3:CreateBucket", &s3.CreateBucketRequest{
 			Bucket: new("data"), CreateBucketConfiguration: &s3.CreateBucketConfiguration{Tags: []*s3.Tag{{Key: new("team"), Value: new("a")}}},
 		})
-		w.set(map[string]string{"Bucket": "data"})
+		w.set(map[string]string{"Bucket": "data", "ResourceArn": "arn:aws:s3:::data"})
 	}
+	fixtures["s3control"] = fixtures["s3"]
 }

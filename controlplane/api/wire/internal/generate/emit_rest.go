@@ -20,6 +20,7 @@ func (g *generator) routes() {
 			op.HTTP.Status = http.StatusNoContent
 		}
 		path, _, _ := strings.Cut(op.HTTP.URI, "?")
+		path = strings.ReplaceAll(path, "{resourceArn+}", "{resourceArn}") // S3 Control; a bucket's ARN has no slash
 		g.printf("{Action: %q, Method: %q, Path: %q, Status: %d", name, op.HTTP.Method, path, cmp.Or(op.HTTP.Status, http.StatusOK))
 		if g.isS3() {
 			if g.s3Route(name); !slices.Contains(g.actions, name) {

@@ -19,7 +19,7 @@ var s3Roots = map[string]string{
 	"GetBucketAccelerateConfiguration": "AccelerateConfiguration", "GetBucketNotificationConfiguration": "NotificationConfiguration",
 }
 
-func (m *model) isS3() bool { return m.signs() == "s3" }
+func (m *model) isS3() bool { return m.Metadata.EndpointPrefix == "s3" }
 
 // payloadStructure returns the member that is the whole body, if that member is a structure.
 func (m *model) payloadStructure(s *shape) (x member, ok bool) {
