@@ -25,6 +25,7 @@ type Blobs interface {
 // Damage says that a blob is missing or altered.
 type Damage string
 
+// Error implements error.
 func (d Damage) Error() string { return string(d) }
 
 const format = 1

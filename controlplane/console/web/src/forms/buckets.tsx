@@ -3,7 +3,7 @@ import { ObjectUpload } from "../data/s3-uploads.ts";
 import { report, s3, shareLink, type Stored } from "../data/s3.ts";
 import { element } from "../data/xml-request.ts";
 import type { Form } from "../parts/form.ts";
-import { Command } from "../parts/parts.tsx";
+import { Copy } from "../parts/parts.tsx";
 import { bucketWords as w } from "../words/buckets.ts";
 
 export const createBucket: Form = {
@@ -37,6 +37,6 @@ export const shareObject = (o: Stored): Form => ({
   fields: [{ kind: "number", name: "minutes", label: w.minutes, initial: 60, min: 1, max: 720 }],
   run: async (v, work) => {
     const { url, ends } = await shareLink(o, v.number("minutes") * 60);
-    work.show(<><p>{w.linkEnds(ends)}</p><Command text={url} /></>);
+    work.show(<><p>{w.linkEnds(ends)}</p><div><Copy text={() => url} /></div><code class="reason">{url}</code></>);
   },
 });

@@ -4,10 +4,11 @@ import type { Node } from "../data/api.ts";
 import { setting, settingText } from "../data/s3.ts";
 import { addRule, changeTag, deleteRule, editBlock, editPolicy, editVersioning, rulesOf, setRuleStatus, setTag, tagsOf } from "../forms/bucket-settings.ts";
 import { useAnswer } from "../parts/answer.ts";
+import { Called } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import type { Form } from "../parts/form.ts";
 import { List, type Thing } from "../parts/list.tsx";
-import { Command, Part, Wrong } from "../parts/parts.tsx";
+import { Part, Wrong } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
@@ -28,18 +29,21 @@ function ruleRow(bucket: string, rule: Node): Thing {
     ? { name: w.disable, run: () => setRuleStatus(bucket, id, "Disabled") }
     : { name: w.enable, sure: w.ruleStarts(id), run: () => setRuleStatus(bucket, id, "Enabled") };
   const remove = { name: words.lists.delete, sure: w.ruleGoes(id), run: () => deleteRule(bucket, id) };
-  return { id, cells: [id, status, describeRule(rule).join(", ")], deeds: [toggle, remove] };
+  return { id, cells: [<Called name={id} id="" />, status, describeRule(rule).join(", ")], deeds: [toggle, remove] };
 }
 
 const tagRows = async (bucket: string): Promise<Thing[]> => (await tagsOf(bucket)).map(({ Key, Value }) => (
-  { id: Key, cells: [Key, Value], deeds: [{ name: words.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }] }
+  {
+    id: Key, cells: [<Called name={Key} id="" />, Value],
+    deeds: [{ name: words.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }],
+  }
 ));
 
 const showBlock = (block: Node): VNode => (
   <dl class="facts">{Object.entries(w.blocks).map(([name, label]) => <><dt>{label}</dt><dd>{block.text(name) === "true" ? w.on : w.off}</dd></>)}</dl>
 );
 
-const showPolicy = (policy: string): VNode => (policy === "" ? <p class="quiet">{w.noPolicy}</p> : <Command text={policy} />);
+const showPolicy = (policy: string): VNode => (policy === "" ? <p class="quiet">{w.noPolicy}</p> : <code class="reason">{policy}</code>);
 
 export const BucketSettings = ({ bucket }: { bucket: string }): VNode => (
   <>
@@ -48,8 +52,8 @@ export const BucketSettings = ({ bucket }: { bucket: string }): VNode => (
     <Setting title={w.block} edit={w.editBlock} form={() => editBlock(bucket)} load={() => setting(bucket, "publicAccessBlock").then(showBlock)} />
     <Setting title={w.policy} edit={w.editPolicy} form={() => editPolicy(bucket)} load={() => settingText(bucket, "policy").then(showPolicy)} />
     <List global title={w.rules} none={w.noRules} create={[addRule(bucket)]} load={async () => (await rulesOf(bucket)).map((r) => ruleRow(bucket, r))}
-      columns={[[w.name, "tall reason"], [w.state, "p2"], [w.effect, "tall reason"]]} />
+      columns={[[w.name], [w.state, "p2"], [w.effect, "tall reason"]]} />
     <List global title={tagWords.tags} none={w.noTags} create={[setTag(bucket)]} load={() => tagRows(bucket)}
-      columns={[[tagWords.key, "tall reason"], [tagWords.value, "tall reason"]]} />
+      columns={[[tagWords.key], [tagWords.value, "tall reason"]]} />
   </>
 );

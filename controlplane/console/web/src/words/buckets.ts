@@ -16,7 +16,7 @@ export const bucketWords = {
   views: "Views of the bucket", tabs: { "": "Objects", versions: "Versions", settings: "Settings" },
 
   location: "Location", prefix: "Prefix", search: "Find by prefix", noObjects: "No objects on this page.",
-  size: "Size", modified: "Modified", version: "Version", current: "Current", noncurrent: "Noncurrent", marker: "Delete marker", state: "State",
+  size: "Size", modified: "Age", version: "Version", current: "Current", noncurrent: "Noncurrent", marker: "Delete marker", state: "State",
   previous: "Previous page", next: "Next page", page: (n: number): string => `Page ${n}`, download: "Download",
   objectGoes: (key: string): string => `${key} will be deleted. You can recover it only if versioning is enabled.`,
   versionGoes: (key: string, id: string): string => `Version ${id} of ${key} will be deleted permanently.`,
