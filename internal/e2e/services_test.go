@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"slices"
 	"bytes"
 	"crypto/sha1"
 	"crypto/sha256"
@@ -10,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
