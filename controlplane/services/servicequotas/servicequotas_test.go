@@ -32,7 +32,7 @@ if sys.argv[1] == "before":
     assert len(q.list_aws_default_service_quotas(ServiceCode="vpc")["Quotas"]) == len(named)
     assert value("ec2", "L-1216C47A") == 32 and value("ebs", "L-7A658B76") == 1
     refused("NoSuchResourceException", q.get_service_quota, ServiceCode="ec2", QuotaCode="L-00000000")
-    refused("NoSuchResourceException", q.list_service_quotas, ServiceCode="s3")
+    refused("NoSuchResourceException", q.list_service_quotas, ServiceCode="lambda")
 
     # 32 vCPUs: as many as there may be are started, and no more.
     some = run("t3.nano", 1, 20)

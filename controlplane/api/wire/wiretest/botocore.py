@@ -74,6 +74,8 @@ for rule in rules:
         shape["enum"] = [v for v in shape["enum"] if v not in rule["Args"]]
 for shape in published["shapes"].values():
     shape.pop("union", None)  # random values set several members, and a union is encoded like any structure
+for operation in published["operations"].values():
+    operation.pop("endpoint", None)  # a random value is no host name
 protocol = sys.argv[2]
 published["metadata"].update(protocol=protocol, protocols=[protocol])
 model = botocore.model.ServiceModel(published)

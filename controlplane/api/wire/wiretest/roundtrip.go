@@ -97,7 +97,7 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 		for range rounds {
 			_, out := sample()
 			alphabet := letters
-			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON || action == "GetBucketAcl" {
+			if _, headed := out.(document.Headed); headed || p == protocol.RESTJSON || action == "GetBucketAcl" || action == "GetBucketLogging" {
 				alphabet = []rune("abcXYZ019-_") // headers and attributes have no others
 			}
 			fill(r, reflect.ValueOf(out).Elem(), 0, alphabet)

@@ -6,6 +6,7 @@ import (
 )
 
 func init() {
+	exempt["s3"] = map[string]string{"PutBucketEncryption *": "encryption is refused"}
 	fixtures["s3"] = func(w *world) {
 		w.Objects = servicetest.EmptyStore{}
 		do[s3.CreateBucketOutput](w, "s3:CreateBucket", &s3.CreateBucketRequest{
