@@ -75,7 +75,8 @@ func Main(in io.Reader, out io.Writer) error {
 // newApp dispatches by the ticket instead of versitygw's router, so the operation that runs is the one that was authorized.
 func newApp(be backend.Backend, secret string) *fiber.App {
 	app := fiber.New(fiber.Config{
-		StreamRequestBody: true, DisablePreParseMultipartForm: true, DisableDefaultContentType: true, ReadBufferSize: 32 << 10,
+		StreamRequestBody: true, DisablePreParseMultipartForm: true, DisableDefaultContentType: true,
+		ReadBufferSize: 32 << 10, WriteBufferSize: 128 << 10,
 	})
 	handlers := operations(be)
 	app.Use(recover.New(recover.Config{EnableStackTrace: true}))

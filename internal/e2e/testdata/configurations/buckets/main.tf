@@ -1,6 +1,7 @@
-# With an account ID, the provider asks for a bucket's tags at ACCOUNT.127.0.0.1, which no resolver knows.
+# With an account ID, version 6 of the provider asks for a bucket's tags at ACCOUNT.127.0.0.1, which no resolver knows.
 provider "aws" {
-  skip_requesting_account_id = true
+  skip_requesting_account_id  = true
+  skip_credentials_validation = true
 }
 
 resource "aws_s3_bucket" "files" {
