@@ -101,8 +101,8 @@ func backupNowCommand() *cobra.Command {
 		if b.State != string(model.BackupComplete) {
 			return fmt.Errorf("%s is %s:%s", b.ID, b.State, indented(b.Reasons))
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%s is complete: %s, %s and %s were read back; it stored %d MiB.\n",
-			b.ID, counted(b.Volumes, "volume"), counted(b.Images, "image"), counted(b.Buckets, "bucket"), b.Stored>>20)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s is complete: %s were read back; it stored %d MiB.\n",
+			b.ID, withBuckets(b.Buckets, counted(b.Volumes, "volume"), counted(b.Images, "image")), b.Stored>>20)
 		return nil
 	})
 	c.Flags().BoolVar(&full, "full", false, "store all blocks again instead of sharing unchanged blocks with earlier backups")
@@ -153,8 +153,8 @@ func backupVerifyCommand() *cobra.Command {
 		for _, id := range out.Backups {
 			fmt.Fprintf(cmd.OutOrStdout(), "%s is intact.\n", id)
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "Checked %s, %s and %s; read %d MiB.\n",
-			counted(out.Snapshots, "snapshot"), counted(out.Images, "image"), counted(out.Buckets, "bucket"), out.Bytes>>20)
+		fmt.Fprintf(cmd.OutOrStdout(), "Checked %s; read %d MiB.\n",
+			withBuckets(out.Buckets, counted(out.Snapshots, "snapshot"), counted(out.Images, "image")), out.Bytes>>20)
 		return nil
 	})
 	c.Flags().BoolVar(&all, "all", false, "verify all backups")

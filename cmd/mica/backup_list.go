@@ -52,9 +52,9 @@ func printBackups(cmd *cobra.Command, s *backup.Status) {
 	t.Render()
 	fmt.Fprintln(out)
 	t = newTable(cmd)
-	t.AppendHeader(table.Row{"backup", "begun", "volumes", "images", "buckets", "stored", "verified", "state"})
+	t.AppendHeader(table.Row{"backup", "begun", "volumes", "images", "stored", "verified", "state", "buckets"})
 	for _, b := range s.Backups {
-		t.AppendRow(table.Row{b.ID, utc(b.Begun), b.Volumes, b.Images, b.Buckets, fmt.Sprintf("%d MiB", b.Stored>>20), utc(b.Verified), withReason(b.State, strings.Join(b.Reasons, "\n"))})
+		t.AppendRow(table.Row{b.ID, utc(b.Begun), b.Volumes, b.Images, fmt.Sprintf("%d MiB", b.Stored>>20), utc(b.Verified), withReason(b.State, strings.Join(b.Reasons, "\n")), b.Buckets})
 	}
 	t.Render()
 	fmt.Fprintf(out, "\nThe repository is %s. The servers' state was last saved there at %s.\n", s.Place, utc(s.Saved))
@@ -151,4 +151,13 @@ func counted(n int, noun string) string {
 		return "1 " + noun
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// withBuckets joins two or more counts as "a, b and c", and adds the number of buckets if there are any.
+func withBuckets(buckets int, counts ...string) string {
+	if buckets > 0 {
+		counts = append(counts, counted(buckets, "bucket"))
+	}
+	last := len(counts) - 1
+	return strings.Join(counts[:last], ", ") + " and " + counts[last]
 }

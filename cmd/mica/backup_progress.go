@@ -60,11 +60,11 @@ func describeProgress(p backup.Progress) string {
 	case p.Done && p.From == "":
 		return "No restore is running."
 	case p.Done:
-		return fmt.Sprintf("Restored %s, %s, %s and %s from %s. Missing: %d.",
-			counted(p.Volumes, "volume"), counted(p.Instances, "instance"), counted(p.Images, "image"), counted(p.Buckets, "bucket"), p.From, len(p.Missing))
+		return fmt.Sprintf("Restored %s from %s. Missing: %d.",
+			withBuckets(p.Buckets, counted(p.Volumes, "volume"), counted(p.Instances, "instance"), counted(p.Images, "image")), p.From, len(p.Missing))
 	}
-	text := fmt.Sprintf("Still to restore: %s, %s, %s and %s.",
-		counted(p.VolumesLeft, "volume"), counted(p.InstancesLeft, "instance"), counted(p.ImagesLeft, "image"), counted(p.BucketsLeft, "bucket"))
+	text := fmt.Sprintf("Still to restore: %s.",
+		withBuckets(p.BucketsLeft, counted(p.VolumesLeft, "volume"), counted(p.InstancesLeft, "instance"), counted(p.ImagesLeft, "image")))
 	const shown = 10
 	if len(p.Waiting) > shown {
 		p.Waiting = append(slices.Clone(p.Waiting[:shown]), fmt.Sprintf("and %d more", len(p.Waiting)-shown))

@@ -204,9 +204,9 @@ func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
 			running++
 		}
 	}
-	fmt.Fprintf(out, "To restore: %s, %s (%d to start), %s and %s. Missing: %d.\n",
-		counted(len(p.Volumes), "volume"), counted(whole, "instance"), running, counted(len(p.Images), "image"),
-		counted(len(p.Buckets), "bucket"), len(p.Lost)+len(p.Unsaved))
+	instances := fmt.Sprintf("%s (%d to start)", counted(whole, "instance"), running)
+	fmt.Fprintf(out, "To restore: %s. Missing: %d.\n",
+		withBuckets(len(p.Buckets), counted(len(p.Volumes), "volume"), instances, counted(len(p.Images), "image")), len(p.Lost)+len(p.Unsaved))
 }
 
 func (r *cloudRestore) printNextSteps() {
