@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
+	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -27,7 +28,7 @@ type keyCatalog struct {
 }
 
 func newKeyCatalog(env *kit.Env) *keyCatalog {
-	k := &keyCatalog{set: slices.Concat(iam.CallerKeys, otherKeys), reasons: map[string]string{}, services: []string{"aws"}}
+	k := &keyCatalog{set: slices.Concat(iam.CallerKeys, s3.ObjectKeys, otherKeys), reasons: map[string]string{}, services: []string{"aws"}}
 	for _, s := range env.Services {
 		k.services = append(k.services, s.API.Policy)
 		if s.TagKey != "" {
@@ -52,7 +53,7 @@ func newKeyCatalog(env *kit.Env) *keyCatalog {
 }
 
 // warnings returns a sentence for each key of a policy that Mica never sets. It skips the keys of services that Mica
-// lacks, such as s3:prefix, because their statements never apply.
+// lacks, such as rds:DatabaseName, because their statements never apply.
 func (k *keyCatalog) warnings(p iam.PolicyKeys) (out []string) {
 	for _, key := range p.Keys {
 		prefix, _, _ := strings.Cut(strings.ToLower(key), ":")

@@ -18,6 +18,9 @@ func TestKeysThatAreNeverSetGetAWarning(t *testing.T) {
 		"aws:RequestTag/team":       "",
 		"autoscaling:MaxSize":       "",
 		"iam:PassedToService":       "",
+		"rds:DatabaseName":          "",
+		"s3:ExistingObjectTag/team": "",
+		"s3:object-lock-mode":       "s3:object-lock-mode, which Mica never sets.",
 		"s3:prefix":                 "",
 	} {
 		document := `{"Version":"2012-10-17","Statement":{"Effect":"Deny","Action":"ec2:*","Resource":"*","Condition":{"StringEquals":{"` + key + `":"x"}}}}`

@@ -25,6 +25,13 @@ var unsetKeys = map[string]string{
 	"HeadBucket s3:max-keys":     "only listings have it",
 }
 
+// ObjectKeys are the condition keys of requests for objects. Package gateway serves these requests, outside the registry.
+var ObjectKeys = []string{
+	"s3:prefix", "s3:delimiter", "s3:max-keys", "s3:versionid", "s3:if-match", "s3:if-none-match", "s3:ObjectCreationOperation",
+	"s3:ExistingObjectTag/*", "s3:RequestObjectTag/*", "s3:RequestObjectTagKeys",
+	"s3:x-amz-acl", "s3:x-amz-copy-source", "s3:x-amz-metadata-directive", "s3:x-amz-storage-class", "s3:x-amz-website-redirect-location",
+}
+
 // Permission returns the permission for an action, such as GetObject, on a bucket or one of its keys. It has the condition
 // keys that all of S3's actions share.
 func Permission(c *action.Call, name string, b *model.Bucket, key string) wire.Resource {
