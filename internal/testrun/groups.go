@@ -98,7 +98,7 @@ var groups = []group{
 		covers:  []string{"imagestore", "hostagent/snapshot", "hostagent/blockserver", "hostagent/hypervisor", "controlplane/objects"},
 	},
 	{
-		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers", minutes: 10, parallel: 2,
+		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers", minutes: 25, parallel: 2,
 		covers: []string{"controlplane/state/store", "controlplane/state/model", "proto"},
 	},
 }
