@@ -15,7 +15,7 @@ import (
 
 // releases are the commits of programs that this one must get on with: the last one of each
 // schema of the store.
-var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443"}
+var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0"}
 
 // tooOld matches what any release logs when it reads a newer schema.
 var tooOld = regexp.MustCompile(`a newer schema than this (program knows|release supports); upgrade`)

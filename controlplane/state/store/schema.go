@@ -15,7 +15,7 @@ import (
 //
 // What is written is of the schema in force, which is the state's: a leader raises it when
 // all servers know more. See schemas.go.
-const Schema = 11
+const Schema = 12
 
 // Table holds rows of one type under their key, in the order of their keys. Rows are
 // pointers to structs that nobody changes once they are in a table.
