@@ -66,11 +66,19 @@ func (s *Service) Knows(name string) bool {
 }
 
 // Action is an action's name in policies, such as ec2:RunInstances.
-func (s *Service) Action(name string) string {
-	if s.Name == S3 {
-		name = cmp.Or(S3Permissions[name], name)
+func (s *Service) Action(name string) string { return s.Policy + ":" + Permission(s.Name, name) }
+
+// Permission returns an action's name in policies, without the service's prefix.
+func Permission(service, action string) string {
+	switch {
+	case service == S3:
+		return cmp.Or(S3Permissions[action], action)
+	case service != "budgets", strings.HasSuffix(action, "Resource"), strings.Contains(action, "BudgetAction"):
+		return action
+	case strings.HasPrefix(action, "Describe"):
+		return "ViewBudget"
 	}
-	return s.Policy + ":" + name
+	return "ModifyBudget"
 }
 
 // Methods are the HTTP methods that the service's requests may have.

@@ -181,6 +181,9 @@ func fill(r *rand.Rand, v reflect.Value, depth int, letters []rune) {
 		}
 	case reflect.Slice:
 		n := r.IntN(4)
+		if depth > 8 { // filter expressions contain lists of themselves
+			n = 0
+		}
 		if v.Type().Elem().Kind() == reflect.Uint8 {
 			n++ // botocore makes no difference between an empty blob and none
 		}

@@ -23,7 +23,8 @@ func (g *generator) operations() error {
 		return fmt.Errorf("package protocol lacks one of %s and %v", g.Metadata.Protocol, g.Metadata.Protocols)
 	}
 	g.printf("Name: %q, Signs: %q, Policy: %q, Protocols: []protocol.Protocol{%s},\n", g.service.name, g.signs(), cmp.Or(policyNames[g.signs()], g.signs()), strings.Join(speaks, ", "))
-	g.printf("Version: %q, Namespace: %q, Target: %q, Global: %v,\n", g.Metadata.APIVersion, namespace, g.Metadata.TargetPrefix, g.Metadata.GlobalEndpoint != "")
+	global := g.Metadata.GlobalEndpoint != "" || slices.Contains(globalServices, g.service.name)
+	g.printf("Version: %q, Namespace: %q, Target: %q, Global: %v,\n", g.Metadata.APIVersion, namespace, g.Metadata.TargetPrefix, global)
 	g.printf("Operations: Operations, Minimal: Minimal,\n")
 	if err := g.limits(); err != nil {
 		return err
@@ -65,6 +66,9 @@ func (g *generator) operations() error {
 
 // protocols maps what models say to package protocol's names.
 var protocols = map[string]string{"ec2": "protocol.EC2Query", "query": "protocol.AWSQuery", "json1.0": "protocol.JSON10", "json1.1": "protocol.JSON11", "smithy-rpc-v2-cbor": "protocol.CBOR", "rest-json": "protocol.RESTJSON", "rest-xml": "protocol.RESTXML"}
+
+// globalServices have one endpoint for all regions, although their models do not say so.
+var globalServices = []string{"budgets", "ce"}
 
 // policyNames are the services that policies call otherwise than signatures do.
 var policyNames = map[string]string{"monitoring": "cloudwatch", "tagging": "tag"}

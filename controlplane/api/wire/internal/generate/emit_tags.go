@@ -1,6 +1,9 @@
 package main
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // tagMembers are the members with which a request tags the resource that it is about. Other members, such as
 // ResourceTags, select resources.
@@ -10,7 +13,11 @@ var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags"}
 func (g *generator) tagAccessors(request string) {
 	for _, m := range g.decoded(request) {
 		f, s := field(m.Name), g.Shapes[m.Shape]
-		if !slices.Contains(tagMembers, f) && f != "TagKeys" && f != "RemoveTagKeys" {
+		name := f
+		if g.service.name == "budgets" { // its ResourceTags and ResourceTagKeys do not select
+			name = strings.TrimPrefix(f, "Resource")
+		}
+		if !slices.Contains(tagMembers, name) && name != "TagKeys" && name != "RemoveTagKeys" {
 			continue
 		}
 		if g.goType(m.Shape) == "[]string" {

@@ -75,10 +75,7 @@ func run(actionsFile, out string) error {
 				return err
 			}
 		}
-		if prefix == protocol.S3 {
-			f[1] = cmp.Or(protocol.S3Permissions[f[1]], f[1])
-		}
-		more, err := services[prefix].lines(f[1])
+		more, err := services[prefix].lines(protocol.Permission(prefix, f[1]))
 		if err != nil {
 			return err
 		}

@@ -1,0 +1,88 @@
+// Code generated from gen/models and gen/members/budgets.txt; DO NOT EDIT.
+
+package budgets
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Budgets.
+var Service = &protocol.Service{
+	Name: "budgets", Signs: "budgets", Policy: "budgets", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2016-10-20", Namespace: "", Target: "AWSBudgetServiceGateway", Global: true,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "InvalidParameterException",
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateBudget",
+	"CreateBudgetAction",
+	"CreateNotification",
+	"CreateSubscriber",
+	"DeleteBudget",
+	"DeleteBudgetAction",
+	"DeleteNotification",
+	"DeleteSubscriber",
+	"DescribeBudget",
+	"DescribeBudgetAction",
+	"DescribeBudgetActionHistories",
+	"DescribeBudgetActionsForAccount",
+	"DescribeBudgetActionsForBudget",
+	"DescribeBudgetNotificationsForAccount",
+	"DescribeBudgetPerformanceHistory",
+	"DescribeBudgets",
+	"DescribeNotificationsForBudget",
+	"DescribeSubscribersForNotification",
+	"ExecuteBudgetAction",
+	"ListTagsForResource",
+	"TagResource",
+	"UntagResource",
+	"UpdateBudget",
+	"UpdateBudgetAction",
+	"UpdateNotification",
+	"UpdateSubscriber",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"CreateBudget",
+	"DescribeBudget",
+	"DescribeBudgets",
+	"UpdateBudget",
+	"DeleteBudget",
+	"DescribeBudgetPerformanceHistory",
+	"CreateNotification",
+	"DescribeNotificationsForBudget",
+	"DescribeBudgetNotificationsForAccount",
+	"UpdateNotification",
+	"DeleteNotification",
+	"CreateSubscriber",
+	"DescribeSubscribersForNotification",
+	"UpdateSubscriber",
+	"DeleteSubscriber",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"CreateBudget":                          "{\"AccountId\":\"xxxxxxxxxxxx\",\"Budget\":{\"BudgetName\":\"x\",\"BudgetType\":\"USAGE\",\"TimeUnit\":\"DAILY\"}}",
+	"DescribeBudget":                        "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\"}",
+	"DescribeBudgets":                       "{\"AccountId\":\"xxxxxxxxxxxx\"}",
+	"UpdateBudget":                          "{\"AccountId\":\"xxxxxxxxxxxx\",\"NewBudget\":{\"BudgetName\":\"x\",\"BudgetType\":\"USAGE\",\"TimeUnit\":\"DAILY\"}}",
+	"DeleteBudget":                          "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\"}",
+	"DescribeBudgetPerformanceHistory":      "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\"}",
+	"CreateNotification":                    "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1},\"Subscribers\":[{\"Address\":\"x\",\"SubscriptionType\":\"SNS\"}]}",
+	"DescribeNotificationsForBudget":        "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\"}",
+	"DescribeBudgetNotificationsForAccount": "{\"AccountId\":\"xxxxxxxxxxxx\"}",
+	"UpdateNotification":                    "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"NewNotification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1},\"OldNotification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1}}",
+	"DeleteNotification":                    "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1}}",
+	"CreateSubscriber":                      "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1},\"Subscriber\":{\"Address\":\"x\",\"SubscriptionType\":\"SNS\"}}",
+	"DescribeSubscribersForNotification":    "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1}}",
+	"UpdateSubscriber":                      "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"NewSubscriber\":{\"Address\":\"x\",\"SubscriptionType\":\"SNS\"},\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1},\"OldSubscriber\":{\"Address\":\"x\",\"SubscriptionType\":\"SNS\"}}",
+	"DeleteSubscriber":                      "{\"AccountId\":\"xxxxxxxxxxxx\",\"BudgetName\":\"x\",\"Notification\":{\"ComparisonOperator\":\"GREATER_THAN\",\"NotificationType\":\"ACTUAL\",\"Threshold\":1},\"Subscriber\":{\"Address\":\"x\",\"SubscriptionType\":\"SNS\"}}",
+	"TagResource":                           "{\"ResourceARN\":\"x\",\"ResourceTags\":[{\"Key\":\"x\",\"Value\":\"x\"}]}",
+	"UntagResource":                         "{\"ResourceARN\":\"x\",\"ResourceTagKeys\":[\"x\"]}",
+	"ListTagsForResource":                   "{\"ResourceARN\":\"x\"}",
+}

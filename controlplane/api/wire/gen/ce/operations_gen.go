@@ -1,0 +1,95 @@
+// Code generated from gen/models and gen/members/ce.txt; DO NOT EDIT.
+
+package ce
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Cost Explorer Service.
+var Service = &protocol.Service{
+	Name: "ce", Signs: "ce", Policy: "ce", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2017-10-25", Namespace: "", Target: "AWSInsightsIndexService", Global: true,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateAnomalyMonitor",
+	"CreateAnomalySubscription",
+	"CreateCostCategoryDefinition",
+	"DeleteAnomalyMonitor",
+	"DeleteAnomalySubscription",
+	"DeleteCostCategoryDefinition",
+	"DescribeCostCategoryDefinition",
+	"GetAnomalies",
+	"GetAnomalyMonitors",
+	"GetAnomalySubscriptions",
+	"GetApproximateUsageRecords",
+	"GetCommitmentPurchaseAnalysis",
+	"GetCostAndUsage",
+	"GetCostAndUsageComparisons",
+	"GetCostAndUsageWithResources",
+	"GetCostCategories",
+	"GetCostComparisonDrivers",
+	"GetCostForecast",
+	"GetDimensionValues",
+	"GetReservationCoverage",
+	"GetReservationPurchaseRecommendation",
+	"GetReservationUtilization",
+	"GetRightsizingRecommendation",
+	"GetSavingsPlanPurchaseRecommendationDetails",
+	"GetSavingsPlansCoverage",
+	"GetSavingsPlansPurchaseRecommendation",
+	"GetSavingsPlansUtilization",
+	"GetSavingsPlansUtilizationDetails",
+	"GetTags",
+	"GetUsageForecast",
+	"ListCommitmentPurchaseAnalyses",
+	"ListCostAllocationTagBackfillHistory",
+	"ListCostAllocationTags",
+	"ListCostCategoryDefinitions",
+	"ListCostCategoryResourceAssociations",
+	"ListSavingsPlansPurchaseRecommendationGeneration",
+	"ListTagsForResource",
+	"ProvideAnomalyFeedback",
+	"StartCommitmentPurchaseAnalysis",
+	"StartCostAllocationTagBackfill",
+	"StartSavingsPlansPurchaseRecommendationGeneration",
+	"TagResource",
+	"UntagResource",
+	"UpdateAnomalyMonitor",
+	"UpdateAnomalySubscription",
+	"UpdateCostAllocationTagsStatus",
+	"UpdateCostCategoryDefinition",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"GetCostAndUsage",
+	"GetDimensionValues",
+	"GetTags",
+	"GetCostForecast",
+	"GetUsageForecast",
+	"ListCostAllocationTags",
+	"UpdateCostAllocationTagsStatus",
+	"GetReservationCoverage",
+	"GetReservationUtilization",
+	"GetSavingsPlansCoverage",
+	"GetSavingsPlansUtilization",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"GetCostAndUsage":                "{\"Granularity\":\"DAILY\",\"Metrics\":[\"x\"],\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetDimensionValues":             "{\"Dimension\":\"AZ\",\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetTags":                        "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetCostForecast":                "{\"Granularity\":\"DAILY\",\"Metric\":\"BLENDED_COST\",\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetUsageForecast":               "{\"Granularity\":\"DAILY\",\"Metric\":\"BLENDED_COST\",\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"ListCostAllocationTags":         "{}",
+	"UpdateCostAllocationTagsStatus": "{\"CostAllocationTagsStatus\":[{\"Status\":\"Active\",\"TagKey\":\"x\"}]}",
+	"GetReservationCoverage":         "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetReservationUtilization":      "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetSavingsPlansCoverage":        "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+	"GetSavingsPlansUtilization":     "{\"TimePeriod\":{\"End\":\"x\",\"Start\":\"x\"}}",
+}
