@@ -5222,6 +5222,90 @@ func (v *DescribeReplaceRootVolumeTasksRequest) DecodeQuery(d *query.Decoder, n 
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *DescribeReservedInstancesOfferingsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "AvailabilityZone":
+			v.AvailabilityZone = d.String(k)
+		case "IncludeMarketplace":
+			v.IncludeMarketplace = d.Bool(k)
+		case "InstanceType":
+			v.InstanceType = d.String(k)
+		case "MaxDuration":
+			v.MaxDuration = d.Int(k, 64)
+		case "MaxInstanceCount":
+			v.MaxInstanceCount = d.Int(k, 32)
+		case "MinDuration":
+			v.MinDuration = d.Int(k, 64)
+		case "OfferingClass":
+			v.OfferingClass = d.Enum(k, valuesOfferingClassType)
+		case "ProductDescription":
+			v.ProductDescription = d.Enum(k, valuesRIProductDescription)
+		case "ReservedInstancesOfferingId":
+			v.ReservedInstancesOfferingIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ReservedInstancesOfferingIds = append(v.ReservedInstancesOfferingIds, *e)
+				}
+			}
+		case "AvailabilityZoneId":
+			v.AvailabilityZoneId = d.String(k)
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "InstanceTenancy":
+			v.InstanceTenancy = d.Enum(k, valuesTenancy)
+		case "OfferingType":
+			v.OfferingType = d.Enum(k, valuesOfferingTypeValues)
+		case "NextToken":
+			v.NextToken = d.String(k)
+		case "MaxResults":
+			v.MaxResults = d.Int(k, 32)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *DescribeReservedInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "OfferingClass":
+			v.OfferingClass = d.Enum(k, valuesOfferingClassType)
+		case "ReservedInstancesId":
+			v.ReservedInstancesIds = []string{}
+			for _, k := range d.Items(k, "") {
+				if e := d.Text(k); e != nil {
+					v.ReservedInstancesIds = append(v.ReservedInstancesIds, *e)
+				}
+			}
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "Filter":
+			v.Filters = []*Filter{}
+			for _, k := range d.Items(k, "") {
+				e := new(Filter)
+				e.DecodeQuery(d, k)
+				v.Filters = append(v.Filters, e)
+			}
+		case "OfferingType":
+			v.OfferingType = d.Enum(k, valuesOfferingTypeValues)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *DescribeRouteTablesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -10814,6 +10898,31 @@ func (v *PrivateIpAddressSpecification) DecodeQuery(d *query.Decoder, n *query.N
 }
 
 // DecodeQuery implements query.Decodable.
+func (v *PurchaseReservedInstancesOfferingRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "InstanceCount":
+			v.InstanceCount = d.Int(k, 32)
+		case "ReservedInstancesOfferingId":
+			v.ReservedInstancesOfferingId = d.String(k)
+		case "PurchaseTime":
+			d.Refuse(k, "false", "0")
+		case "DryRun":
+			v.DryRun = d.Bool(k)
+		case "LimitPrice":
+			if e := new(ReservedInstanceLimitPrice); d.Given(e, k) {
+				v.LimitPrice = e
+			}
+		default:
+			d.Unknown(k)
+		}
+	}
+	d.Require(v.InstanceCount != nil, n, "InstanceCount")
+	d.Require(v.ReservedInstancesOfferingId != nil, n, "ReservedInstancesOfferingId")
+}
+
+// DecodeQuery implements query.Decodable.
 func (v *RebootInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 	d.Struct(n)
 	for _, k := range n.Kids() {
@@ -11449,6 +11558,21 @@ func (v *RequestSpotLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.
 			v.SubnetId = d.String(k)
 		case "UserData":
 			v.UserData = d.String(k)
+		default:
+			d.Unknown(k)
+		}
+	}
+}
+
+// DecodeQuery implements query.Decodable.
+func (v *ReservedInstanceLimitPrice) DecodeQuery(d *query.Decoder, n *query.Node) {
+	d.Struct(n)
+	for _, k := range n.Kids() {
+		switch k.Name {
+		case "Amount":
+			v.Amount = d.Float(k)
+		case "CurrencyCode":
+			v.CurrencyCode = d.Enum(k, valuesCurrencyCodeValues)
 		default:
 			d.Unknown(k)
 		}
@@ -12882,6 +13006,8 @@ var valuesCopyTagsFromSource = []string{"volume"}
 
 var valuesCpuManufacturer = []string{"intel", "amd", "amazon-web-services", "apple"}
 
+var valuesCurrencyCodeValues = []string{"USD"}
+
 var valuesDefaultInstanceMetadataEndpointState = []string{"disabled", "enabled", "no-preference"}
 
 var valuesDefaultInstanceMetadataTagsState = []string{"disabled", "enabled", "no-preference"}
@@ -12984,6 +13110,10 @@ var valuesNetworkInterfaceAttribute = []string{"description", "groupSet", "sourc
 
 var valuesNetworkInterfaceCreationType = []string{"efa", "efa-only", "branch", "trunk"}
 
+var valuesOfferingClassType = []string{"standard", "convertible"}
+
+var valuesOfferingTypeValues = []string{"Heavy Utilization", "Medium Utilization", "Light Utilization", "No Upfront", "Partial Upfront", "All Upfront"}
+
 var valuesOnDemandAllocationStrategy = []string{"lowestPrice", "prioritized"}
 
 var valuesOperationType = []string{"add", "remove"}
@@ -12993,6 +13123,8 @@ var valuesPermissionGroup = []string{"all"}
 var valuesPlacementStrategy = []string{"cluster", "spread", "partition"}
 
 var valuesProtocol = []string{"tcp", "udp"}
+
+var valuesRIProductDescription = []string{"Linux/UNIX", "Linux/UNIX (Amazon VPC)", "Windows", "Windows (Amazon VPC)"}
 
 var valuesReplacementStrategy = []string{"launch", "launch-before-terminate"}
 
@@ -15031,6 +15163,24 @@ func (v *DescribeReplaceRootVolumeTasksRequest) Idempotency() (token *string, ha
 }
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeReservedInstancesOfferingsRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeReservedInstancesOfferingsRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *DescribeReservedInstancesRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *DescribeReservedInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *DescribeRouteTablesRequest) AsksDryRun() (asked, has bool) {
 	return v.DryRun != nil && *v.DryRun, true
 }
@@ -16245,6 +16395,16 @@ func (v *MonitorInstancesRequest) AsksDryRun() (asked, has bool) {
 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *MonitorInstancesRequest) Idempotency() (token *string, has bool) { return nil, false }
+
+// AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
+func (v *PurchaseReservedInstancesOfferingRequest) AsksDryRun() (asked, has bool) {
+	return v.DryRun != nil && *v.DryRun, true
+}
+
+// Idempotency returns the client token, and whether the action has such a parameter.
+func (v *PurchaseReservedInstancesOfferingRequest) Idempotency() (token *string, has bool) {
+	return nil, false
+}
 
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *RebootInstancesRequest) AsksDryRun() (asked, has bool) {

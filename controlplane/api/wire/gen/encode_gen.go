@@ -3628,6 +3628,41 @@ func (v *DescribeReplaceRootVolumeTasksResult) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *DescribeReservedInstancesOfferingsResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<nextToken>", v.NextToken)
+	if v.ReservedInstancesOfferings != nil {
+		b = append(b, "<reservedInstancesOfferingsSet>"...)
+		for _, e := range v.ReservedInstancesOfferings {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</reservedInstancesOfferingsSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *DescribeReservedInstancesResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	if v.ReservedInstances != nil {
+		b = append(b, "<reservedInstancesSet>"...)
+		for _, e := range v.ReservedInstances {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</reservedInstancesSet>"...)
+	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *DescribeRouteTablesResult) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10476,6 +10511,16 @@ func (v *PrefixListId) AppendXML(b []byte) []byte {
 }
 
 // AppendXML implements xmlenc.Appender.
+func (v *PricingDetail) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Int(b, "<count>", v.Count)
+	b = xmlenc.Float(b, "<price>", v.Price)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
 func (v *PrivateDnsDetails) AppendXML(b []byte) []byte {
 	if v == nil {
 		return b
@@ -10604,6 +10649,25 @@ func (v *PublicIpDnsNameOptions) AppendXML(b []byte) []byte {
 	b = xmlenc.String(b, "<publicIpv4DnsName>", v.PublicIpv4DnsName)
 	b = xmlenc.String(b, "<publicIpv6DnsName>", v.PublicIpv6DnsName)
 	b = xmlenc.String(b, "<publicDualStackDnsName>", v.PublicDualStackDnsName)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *PurchaseReservedInstancesOfferingResult) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<reservedInstancesId>", v.ReservedInstancesId)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *RecurringCharge) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.Float(b, "<amount>", v.Amount)
+	b = xmlenc.String(b, "<frequency>", v.Frequency)
 	return b
 }
 
@@ -10866,6 +10930,89 @@ func (v *ReservedCapacityOptions) AppendXML(b []byte) []byte {
 		b = v.ReservedCapacityFallbackOptions.AppendXML(b)
 		b = append(b, "</reservedCapacityFallbackOptions>"...)
 	}
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ReservedInstances) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<currencyCode>", v.CurrencyCode)
+	b = xmlenc.String(b, "<instanceTenancy>", v.InstanceTenancy)
+	b = xmlenc.String(b, "<offeringClass>", v.OfferingClass)
+	b = xmlenc.String(b, "<offeringType>", v.OfferingType)
+	if v.RecurringCharges != nil {
+		b = append(b, "<recurringCharges>"...)
+		for _, e := range v.RecurringCharges {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</recurringCharges>"...)
+	}
+	b = xmlenc.String(b, "<scope>", v.Scope)
+	if v.Tags != nil {
+		b = append(b, "<tagSet>"...)
+		for _, e := range v.Tags {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</tagSet>"...)
+	}
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	b = xmlenc.String(b, "<reservedInstancesId>", v.ReservedInstancesId)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Time(b, "<start>", v.Start)
+	b = xmlenc.Time(b, "<end>", v.End)
+	b = xmlenc.Int(b, "<duration>", v.Duration)
+	b = xmlenc.Float(b, "<usagePrice>", v.UsagePrice)
+	b = xmlenc.Float(b, "<fixedPrice>", v.FixedPrice)
+	b = xmlenc.Int(b, "<instanceCount>", v.InstanceCount)
+	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
+	b = xmlenc.String(b, "<state>", v.State)
+	return b
+}
+
+// AppendXML implements xmlenc.Appender.
+func (v *ReservedInstancesOffering) AppendXML(b []byte) []byte {
+	if v == nil {
+		return b
+	}
+	b = xmlenc.String(b, "<currencyCode>", v.CurrencyCode)
+	b = xmlenc.String(b, "<instanceTenancy>", v.InstanceTenancy)
+	b = xmlenc.Bool(b, "<marketplace>", v.Marketplace)
+	b = xmlenc.String(b, "<offeringClass>", v.OfferingClass)
+	b = xmlenc.String(b, "<offeringType>", v.OfferingType)
+	if v.PricingDetails != nil {
+		b = append(b, "<pricingDetailsSet>"...)
+		for _, e := range v.PricingDetails {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</pricingDetailsSet>"...)
+	}
+	if v.RecurringCharges != nil {
+		b = append(b, "<recurringCharges>"...)
+		for _, e := range v.RecurringCharges {
+			b = append(b, "<item>"...)
+			b = e.AppendXML(b)
+			b = append(b, "</item>"...)
+		}
+		b = append(b, "</recurringCharges>"...)
+	}
+	b = xmlenc.String(b, "<scope>", v.Scope)
+	b = xmlenc.String(b, "<availabilityZoneId>", v.AvailabilityZoneId)
+	b = xmlenc.String(b, "<reservedInstancesOfferingId>", v.ReservedInstancesOfferingId)
+	b = xmlenc.String(b, "<instanceType>", v.InstanceType)
+	b = xmlenc.String(b, "<availabilityZone>", v.AvailabilityZone)
+	b = xmlenc.Int(b, "<duration>", v.Duration)
+	b = xmlenc.Float(b, "<usagePrice>", v.UsagePrice)
+	b = xmlenc.Float(b, "<fixedPrice>", v.FixedPrice)
+	b = xmlenc.String(b, "<productDescription>", v.ProductDescription)
 	return b
 }
 

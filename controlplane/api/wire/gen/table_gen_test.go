@@ -611,6 +611,15 @@ var table = wiretest.Table{
 	"DescribePlacementGroups": func() (query.Decodable, protocol.Output) {
 		return new(gen.DescribePlacementGroupsRequest), new(gen.DescribePlacementGroupsResult)
 	},
+	"DescribeReservedInstancesOfferings": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeReservedInstancesOfferingsRequest), new(gen.DescribeReservedInstancesOfferingsResult)
+	},
+	"PurchaseReservedInstancesOffering": func() (query.Decodable, protocol.Output) {
+		return new(gen.PurchaseReservedInstancesOfferingRequest), new(gen.PurchaseReservedInstancesOfferingResult)
+	},
+	"DescribeReservedInstances": func() (query.Decodable, protocol.Output) {
+		return new(gen.DescribeReservedInstancesRequest), new(gen.DescribeReservedInstancesResult)
+	},
 	"CreateCapacityReservation": func() (query.Decodable, protocol.Output) {
 		return new(gen.CreateCapacityReservationRequest), new(gen.CreateCapacityReservationResult)
 	},

@@ -3137,6 +3137,46 @@ type DescribeReplaceRootVolumeTasksResult struct {
 	NextToken              *string                  `xml:"nextToken"`
 }
 
+// DescribeReservedInstancesOfferingsRequest is the structure of that name in the model.
+type DescribeReservedInstancesOfferingsRequest struct {
+	AvailabilityZone             *string
+	IncludeMarketplace           *bool
+	InstanceType                 *string
+	MaxDuration                  *int64
+	MaxInstanceCount             *int64
+	MinDuration                  *int64
+	OfferingClass                *string
+	ProductDescription           *string
+	ReservedInstancesOfferingIds []string
+	AvailabilityZoneId           *string
+	DryRun                       *bool
+	Filters                      []*Filter
+	InstanceTenancy              *string
+	OfferingType                 *string
+	NextToken                    *string
+	MaxResults                   *int64
+}
+
+// DescribeReservedInstancesOfferingsResult is the structure of that name in the model.
+type DescribeReservedInstancesOfferingsResult struct {
+	NextToken                  *string                      `xml:"nextToken"`
+	ReservedInstancesOfferings []*ReservedInstancesOffering `xml:"reservedInstancesOfferingsSet>item"`
+}
+
+// DescribeReservedInstancesRequest is the structure of that name in the model.
+type DescribeReservedInstancesRequest struct {
+	OfferingClass        *string
+	ReservedInstancesIds []string
+	DryRun               *bool
+	Filters              []*Filter
+	OfferingType         *string
+}
+
+// DescribeReservedInstancesResult is the structure of that name in the model.
+type DescribeReservedInstancesResult struct {
+	ReservedInstances []*ReservedInstances `xml:"reservedInstancesSet>item"`
+}
+
 // DescribeRouteTablesRequest is the structure of that name in the model.
 type DescribeRouteTablesRequest struct {
 	NextToken     *string
@@ -7624,6 +7664,12 @@ type PrefixListId struct {
 	PrefixListId *string `xml:"prefixListId"`
 }
 
+// PricingDetail is the structure of that name in the model.
+type PricingDetail struct {
+	Count *int64   `xml:"count"`
+	Price *float64 `xml:"price"`
+}
+
 // PrivateDnsDetails is the structure of that name in the model.
 type PrivateDnsDetails struct {
 	PrivateDnsName *string `xml:"privateDnsName"`
@@ -7707,10 +7753,29 @@ type PublicIpDnsNameOptions struct {
 	PublicDualStackDnsName *string `xml:"publicDualStackDnsName"`
 }
 
+// PurchaseReservedInstancesOfferingRequest is the structure of that name in the model.
+type PurchaseReservedInstancesOfferingRequest struct {
+	InstanceCount               *int64
+	ReservedInstancesOfferingId *string
+	DryRun                      *bool
+	LimitPrice                  *ReservedInstanceLimitPrice
+}
+
+// PurchaseReservedInstancesOfferingResult is the structure of that name in the model.
+type PurchaseReservedInstancesOfferingResult struct {
+	ReservedInstancesId *string `xml:"reservedInstancesId"`
+}
+
 // RebootInstancesRequest is the structure of that name in the model.
 type RebootInstancesRequest struct {
 	InstanceIds []string
 	DryRun      *bool
+}
+
+// RecurringCharge is the structure of that name in the model.
+type RecurringCharge struct {
+	Amount    *float64 `xml:"amount"`
+	Frequency *string  `xml:"frequency"`
 }
 
 // ReferencedSecurityGroup is the structure of that name in the model.
@@ -8019,6 +8084,55 @@ type ReservedCapacityOptions struct {
 	AllocationStrategy              *string                          `xml:"allocationStrategy"`
 	ReservationTypes                []string                         `xml:"reservationTypeSet>item"`
 	ReservedCapacityFallbackOptions *ReservedCapacityFallbackOptions `xml:"reservedCapacityFallbackOptions"`
+}
+
+// ReservedInstanceLimitPrice is the structure of that name in the model.
+type ReservedInstanceLimitPrice struct {
+	Amount       *float64
+	CurrencyCode *string
+}
+
+// ReservedInstances is the structure of that name in the model.
+type ReservedInstances struct {
+	CurrencyCode        *string            `xml:"currencyCode"`
+	InstanceTenancy     *string            `xml:"instanceTenancy"`
+	OfferingClass       *string            `xml:"offeringClass"`
+	OfferingType        *string            `xml:"offeringType"`
+	RecurringCharges    []*RecurringCharge `xml:"recurringCharges>item"`
+	Scope               *string            `xml:"scope"`
+	Tags                []*Tag             `xml:"tagSet>item"`
+	AvailabilityZoneId  *string            `xml:"availabilityZoneId"`
+	ReservedInstancesId *string            `xml:"reservedInstancesId"`
+	InstanceType        *string            `xml:"instanceType"`
+	AvailabilityZone    *string            `xml:"availabilityZone"`
+	Start               *time.Time         `xml:"start"`
+	End                 *time.Time         `xml:"end"`
+	Duration            *int64             `xml:"duration"`
+	UsagePrice          *float64           `xml:"usagePrice"`
+	FixedPrice          *float64           `xml:"fixedPrice"`
+	InstanceCount       *int64             `xml:"instanceCount"`
+	ProductDescription  *string            `xml:"productDescription"`
+	State               *string            `xml:"state"`
+}
+
+// ReservedInstancesOffering is the structure of that name in the model.
+type ReservedInstancesOffering struct {
+	CurrencyCode                *string            `xml:"currencyCode"`
+	InstanceTenancy             *string            `xml:"instanceTenancy"`
+	Marketplace                 *bool              `xml:"marketplace"`
+	OfferingClass               *string            `xml:"offeringClass"`
+	OfferingType                *string            `xml:"offeringType"`
+	PricingDetails              []*PricingDetail   `xml:"pricingDetailsSet>item"`
+	RecurringCharges            []*RecurringCharge `xml:"recurringCharges>item"`
+	Scope                       *string            `xml:"scope"`
+	AvailabilityZoneId          *string            `xml:"availabilityZoneId"`
+	ReservedInstancesOfferingId *string            `xml:"reservedInstancesOfferingId"`
+	InstanceType                *string            `xml:"instanceType"`
+	AvailabilityZone            *string            `xml:"availabilityZone"`
+	Duration                    *int64             `xml:"duration"`
+	UsagePrice                  *float64           `xml:"usagePrice"`
+	FixedPrice                  *float64           `xml:"fixedPrice"`
+	ProductDescription          *string            `xml:"productDescription"`
 }
 
 // ResetAddressAttributeRequest is the structure of that name in the model.

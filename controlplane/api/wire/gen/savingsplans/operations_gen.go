@@ -1,0 +1,60 @@
+// Code generated from gen/models and gen/members/savingsplans.txt; DO NOT EDIT.
+
+package savingsplans
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Savings Plans.
+var Service = &protocol.Service{
+	Name: "savingsplans", Signs: "savingsplans", Policy: "savingsplans", Protocols: []protocol.Protocol{protocol.RESTJSON},
+	Version: "2019-06-28", Namespace: "", Target: "", Global: true,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
+	Routes: []protocol.Route{
+		{Action: "CreateSavingsPlan", Method: "POST", Path: "/CreateSavingsPlan", Status: 200},
+		{Action: "DeleteQueuedSavingsPlan", Method: "POST", Path: "/DeleteQueuedSavingsPlan", Status: 200},
+		{Action: "DescribeSavingsPlanRates", Method: "POST", Path: "/DescribeSavingsPlanRates", Status: 200},
+		{Action: "DescribeSavingsPlans", Method: "POST", Path: "/DescribeSavingsPlans", Status: 200},
+		{Action: "DescribeSavingsPlansOfferingRates", Method: "POST", Path: "/DescribeSavingsPlansOfferingRates", Status: 200},
+		{Action: "DescribeSavingsPlansOfferings", Method: "POST", Path: "/DescribeSavingsPlansOfferings", Status: 200},
+		{Action: "ListTagsForResource", Method: "POST", Path: "/ListTagsForResource", Status: 200},
+		{Action: "ReturnSavingsPlan", Method: "POST", Path: "/ReturnSavingsPlan", Status: 200},
+		{Action: "TagResource", Method: "POST", Path: "/TagResource", Status: 200},
+		{Action: "UntagResource", Method: "POST", Path: "/UntagResource", Status: 200},
+	},
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateSavingsPlan",
+	"DeleteQueuedSavingsPlan",
+	"DescribeSavingsPlanRates",
+	"DescribeSavingsPlans",
+	"DescribeSavingsPlansOfferingRates",
+	"DescribeSavingsPlansOfferings",
+	"ListTagsForResource",
+	"ReturnSavingsPlan",
+	"TagResource",
+	"UntagResource",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"DescribeSavingsPlansOfferings",
+	"CreateSavingsPlan",
+	"DescribeSavingsPlans",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"DescribeSavingsPlansOfferings": "{}",
+	"CreateSavingsPlan":             "{\"commitment\":\"x\",\"savingsPlanOfferingId\":\"x\"}",
+	"DescribeSavingsPlans":          "{}",
+	"TagResource":                   "{\"resourceArn\":\"x\",\"tags\":{\"x\":\"x\"}}",
+	"UntagResource":                 "{\"resourceArn\":\"x\",\"tagKeys\":[\"x\"]}",
+	"ListTagsForResource":           "{\"resourceArn\":\"x\"}",
+}
