@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/billing/ledger"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
@@ -67,7 +68,7 @@ const (
 
 // New connects the parts. Nothing runs yet.
 func New(c Config) (*Server, error) {
-	s := &Server{node: c.Node, DB: eventbus.Wrap(c.Node)}
+	s := &Server{node: c.Node, DB: eventbus.Wrap(ledger.Wrap(c.Node))}
 	c.Hosts.DB, c.Hosts.Log = s.DB, c.Log
 	c.Hosts.Confirm = func(ctx context.Context) error {
 		_, err := c.Node.ReadIndex(ctx)

@@ -8626,6 +8626,7 @@ type BootStatus struct {
 	Impaired      string `protobuf:"bytes,260,opt,name=impaired,proto3" json:"impaired,omitempty"`
 	Machine       string `protobuf:"bytes,250,opt,name=machine,proto3" json:"machine,omitempty"`                            // what the guest was started with, if that is known
 	DiskDeleted   bool   `protobuf:"varint,70,opt,name=disk_deleted,json=diskDeleted,proto3" json:"disk_deleted,omitempty"` // of a boot that was ended as asked: its root volume was deleted, too
+	RanNs         int64  `protobuf:"varint,71,opt,name=ran_ns,json=ranNs,proto3" json:"ran_ns,omitempty"`                   // of a boot that has ended: how long its guest ran, by the host's monotonic clock; 0 is not known
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -8770,6 +8771,13 @@ func (x *BootStatus) GetDiskDeleted() bool {
 		return x.DiskDeleted
 	}
 	return false
+}
+
+func (x *BootStatus) GetRanNs() int64 {
+	if x != nil {
+		return x.RanNs
+	}
+	return 0
 }
 
 // AttachmentStatus is of an assigned interface or disk. One that has none is on its way.
@@ -15092,7 +15100,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x05state\x18\x02 \x01(\x0e2\x1e.mica.agent.v1.NATStatus.StateR\x05state\"\x1c\n" +
 	"\x05State\x12\t\n" +
 	"\x05WORKS\x10\x00\x12\b\n" +
-	"\x04GONE\x10\x01\"\x92\x04\n" +
+	"\x04GONE\x10\x01\"\xa9\x04\n" +
 	"\n" +
 	"BootStatus\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -15113,7 +15121,8 @@ const file_agent_proto_rawDesc = "" +
 	"\rpassword_data\x18\xb4\x06 \x01(\tR\fpasswordData\x12\x1b\n" +
 	"\bimpaired\x18\x84\x02 \x01(\tR\bimpaired\x12\x19\n" +
 	"\amachine\x18\xfa\x01 \x01(\tR\amachine\x12!\n" +
-	"\fdisk_deleted\x18F \x01(\bR\vdiskDeleted\"\x84\x01\n" +
+	"\fdisk_deleted\x18F \x01(\bR\vdiskDeleted\x12\x15\n" +
+	"\x06ran_ns\x18G \x01(\x03R\x05ranNs\"\x84\x01\n" +
 	"\x10AttachmentStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12;\n" +
 	"\x05state\x18\x02 \x01(\x0e2%.mica.agent.v1.AttachmentStatus.StateR\x05state\"#\n" +

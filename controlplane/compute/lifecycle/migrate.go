@@ -260,7 +260,7 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 		return new(model.ReasonFor("Server.MigrationFailed", why)), nil
 	}
 	next := *b
-	next.Move.Done = true
+	next.Move.Done, next.RunTime.Began = true, tx.Now()
 	next.Phase, next.LastChange = model.PhaseRunning, tx.Now()
 	next.Steps = append(slices.Clone(b.Steps), model.BootEvent{Name: "moved", At: tx.Now(), Detail: fmt.Sprintf("from %s, boot %d", old.Host, old.Epoch)})
 	if err := store.Boots.Put(tx, &next); err != nil {

@@ -42,6 +42,8 @@ type BootReport struct {
 	// DiskDeleted says of a boot that ended as it was asked to that its root volume was deleted
 	// here, too.
 	DiskDeleted bool
+	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero is not known.
+	Ran time.Duration
 
 	Attachments  []AttachmentReport // of a guest that runs
 	PasswordData string             // that a Windows guest printed
@@ -51,6 +53,8 @@ type BootReport struct {
 const (
 	maxSteps  = 64
 	maxDetail = 1024
+	// maxClockError is by how much a guest can have run longer than its boot has existed.
+	maxClockError = 24 * time.Hour
 )
 
 // ReportBoot takes a host's report of a boot. A phase behind the known one is passed
@@ -218,6 +222,7 @@ func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 	}
 	next := *b
 	next.Phase, next.LastChange = st.Phase, tx.Now()
+	next.RunTime = runTimeAfter(b, st, tx.Now())
 	if b.Phase < model.PhaseEnded {
 		if err := letGoOf(tx, b); err != nil {
 			return err
@@ -230,6 +235,7 @@ func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	changed := false
 	if st.Phase > b.Phase && st.Phase <= model.PhaseReleased {
+		b.RunTime = runTimeAfter(&b, st, now)
 		b.Phase, changed = st.Phase, true
 		if b.Cause == model.EndNone {
 			b.Cause = st.Cause
@@ -259,6 +265,20 @@ func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 		}
 	}
 	return b, changed
+}
+
+// runTimeAfter returns a boot's run time after a report of a later phase.
+func runTimeAfter(b *model.Boot, st BootReport, now time.Time) model.RunTime {
+	t := b.RunTime
+	switch {
+	case st.Phase >= model.PhaseEnded:
+		if t.Measured == 0 && st.Ran > 0 && st.Ran < now.Sub(b.Created)+maxClockError {
+			t.Measured = st.Ran
+		}
+	case st.Phase >= model.PhaseRunning && b.Phase < model.PhaseRunning:
+		t.Began = now
+	}
+	return t
 }
 
 func clip(s string) string {

@@ -266,6 +266,7 @@ type Boot struct {
 	AwaitsRoom bool `since:"5"`
 
 	Hardware Hardware `since:"6"`
+	RunTime  RunTime  `since:"12"`
 }
 
 // Attempt is a host that could not start a guest, and why.
