@@ -53,6 +53,8 @@ type Volume struct {
 	// Attachment names this one time that the volume is attached. A root volume that was never
 	// detached has none.
 	Attachment string `since:"2"`
+	// Detached is when it last left an instance. It is zero if that never happened, or happened before schema 12.
+	Detached time.Time `since:"12"`
 	// Hotplugged says that it was attached to a guest that had already booted. It is then a virtio disk in every hardware set.
 	Hotplugged bool `since:"10"`
 	// Arriving and Leaving are as an Interface has them.

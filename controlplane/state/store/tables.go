@@ -194,6 +194,7 @@ var (
 		by("reservation", func(r *model.Instance) string { return r.ReservationID }),
 		by("image", func(r *model.Instance) string { return r.ImageID }),
 		by("placement_group", func(r *model.Instance) string { return r.Placement.GroupID }),
+		by("run_limit", runLimitTags),
 		by("profile", func(r *model.Instance) string {
 			if r.Profile.ID == "" {
 				return ""
@@ -265,6 +266,7 @@ var (
 		by("owner", func(r *model.Snapshot) string { return Key(r.Account, r.Region) }),
 		by("binned", func(r *model.Snapshot) string { return binned(r.Bin) }),
 		Index[model.Snapshot]{Name: "shared", Keys: (*model.Snapshot).SharedWith},
+		Index[model.Snapshot]{Name: "gib", Keys: snapshotSizes},
 		by("open", func(r *model.Snapshot) string {
 			if !r.Open() {
 				return ""

@@ -67,3 +67,23 @@ func VolumeGiB(r Reader, account, region, kind string) (gib int) {
 	}
 	return gib
 }
+
+// snapshotSizes lists a snapshot in the index "gib" once for each binary digit of its size.
+func snapshotSizes(s *model.Snapshot) (out []string) {
+	if s.State == model.SnapshotDeleted || s.State == model.SnapshotError || s.Backup != "" {
+		return nil
+	}
+	for size := uint(max(s.SizeGiB, 0)); size != 0; size &= size - 1 {
+		out = append(out, sizeKey(s.Account, s.Region, "", bits.TrailingZeros(size)))
+	}
+	return out
+}
+
+// SnapshotGiB returns the sum of the volume sizes of an account's snapshots in a region. It excludes failed snapshots,
+// and the operator's backups, which the account cannot delete.
+func SnapshotGiB(r Reader, account, region string) (gib int) {
+	for digit := range maxVolumeDigits {
+		gib += Snapshots.Count(r, "gib", sizeKey(account, region, "", digit)) << digit
+	}
+	return gib
+}
