@@ -31,7 +31,12 @@ type Object struct {
 	Name    string
 	Command string
 	Present bool
+	// Output is the beginning of what the command printed, for links, routing tables and chains.
+	Output string `json:",omitempty"`
 }
+
+// maxOutput limits Object.Output, so that a reply with many objects stays small.
+const maxOutput = 8 << 10
 
 // Observe lists the objects that the last applied plan has for one interface, or
 // for the whole VPC when eniID is empty, and looks whether they are there.
@@ -55,7 +60,14 @@ func observe(ctx context.Context, objects []plan.Object) []Object {
 	for _, o := range objects {
 		cmd := exec.CommandContext(ctx, o.Check[0], o.Check[1:]...)
 		text, err := cmd.Output()
-		out = append(out, Object{Kind: o.Kind, Name: o.Name, Command: o.Command(), Present: err == nil && (!o.NeedsOutput || len(text) > 0)})
+		seen := Object{Kind: o.Kind, Name: o.Name, Command: o.Command(), Present: err == nil && (!o.NeedsOutput || len(text) > 0)}
+		if slices.Contains([]string{"tap", "bridge", "routes", "chain"}, o.Kind) {
+			if len(text) > maxOutput {
+				text = append(text[:maxOutput], "\n(truncated)\n"...)
+			}
+			seen.Output = string(text)
+		}
+		out = append(out, seen)
 	}
 	return out
 }

@@ -27,6 +27,16 @@ func (v VPC) acl(s Subnet) (ACL, bool) {
 	return v.ACLs[i], true
 }
 
+// aclChainsOf returns the names of the ACL chains that apply to the subnets of some bridges.
+func (v VPC) aclChainsOf(bridges []string) (names []string) {
+	for _, s := range v.Subnets {
+		if a, ok := v.acl(s); ok && slices.Contains(bridges, BridgeName(s.ID)) && !slices.Contains(names, a.ID+"-in") {
+			names = append(names, a.ID+"-in", a.ID+"-out")
+		}
+	}
+	return names
+}
+
 // aclChains are the chain that finds the ACLs to ask, and theirs. Nothing of an ACL that
 // allows all is there.
 //

@@ -79,6 +79,9 @@ func (d Desired) Objects(n Namespace, eniID string) []Object {
 			}
 		}
 	}
+	for _, c := range n.VPC.aclChainsOf(bridges) {
+		out = append(out, Object{Kind: "chain", Name: c, Check: inside("iptables", "-nvL", c)})
+	}
 	for _, c := range [][2]string{{"filter", "FORWARD"}, {"filter", chainIngress}, {"raw", chainGuest}, {"nat", chainInbound}} {
 		out = append(out, Object{Kind: "chain", Name: c[1], Check: inside("iptables", "-t", c[0], "-nvL", c[1])})
 	}
