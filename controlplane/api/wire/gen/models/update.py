@@ -45,6 +45,8 @@ def copy_models(data):
     with open(os.path.join(HERE, "..", "actions.txt")) as f:
         services = [line.split()[1:3] for line in f if line.startswith("service ")]
     for name, folder in services:
+        if folder == "-":  # Mica's own service
+            continue
         text = json.dumps(without_text(load(os.path.join(data, folder))), separators=(",", ":"))
         with open(os.path.join(HERE, name + ".json.gz"), "wb") as f, gzip.GzipFile("", "wb", 9, f, mtime=0) as z:
             z.write(text.encode())

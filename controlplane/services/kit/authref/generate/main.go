@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 )
 
@@ -66,7 +67,7 @@ func run(actionsFile, out string) error {
 	for line := range strings.Lines(string(list)) {
 		line, _, _ = strings.Cut(line, "#")
 		f := strings.Fields(line)
-		if len(f) != 2 {
+		if len(f) != 2 || models.Own(f[0]) {
 			continue
 		}
 		prefix := cmp.Or(prefixes[f[0]], f[0])

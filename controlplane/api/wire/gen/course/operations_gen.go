@@ -1,0 +1,38 @@
+// Code generated from gen/models and gen/members/course.txt; DO NOT EDIT.
+
+package course
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Mica Course.
+var Service = &protocol.Service{
+	Name: "course", Signs: "course", Policy: "course", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2026-12-28", Namespace: "", Target: "MicaCourse", Global: false,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CheckStep",
+	"GetExercise",
+	"GetHostView",
+	"ListExercises",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"ListExercises",
+	"GetExercise",
+	"CheckStep",
+	"GetHostView",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"ListExercises": "{}",
+	"GetExercise":   "{\"ExerciseId\":\"x\"}",
+	"CheckStep":     "{\"StepId\":\"x\"}",
+	"GetHostView":   "{\"StepId\":\"x\"}",
+}
