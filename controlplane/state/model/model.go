@@ -81,6 +81,12 @@ type Account struct {
 	SnapshotSharing map[string]string `since:"2"`
 	// AllowedImages has, by region, which images of other accounts it uses.
 	AllowedImages map[string]AllowedImages `since:"4"`
+
+	// Package accounts writes the remaining fields. See State.
+	Suspension Suspension     `since:"12"`
+	Removal    AccountRemoval `since:"12"`
+	// LastReset is when the last reset finished. Older metrics and audit events are no longer the account's.
+	LastReset time.Time `since:"12"`
 }
 
 // SerialConsole reports whether the serial console of the account's instances in a region may be used: unless somebody

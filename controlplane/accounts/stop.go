@@ -1,0 +1,65 @@
+package accounts
+
+import (
+	"cmp"
+	"maps"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// heldProcesses are the processes with which an Auto Scaling group would replace or terminate stopped instances.
+var heldProcesses = []string{"HealthCheck", "Launch", "Terminate"}
+
+// StopAll stops an account's instances in all regions, despite stop protection, and returns the IDs of those that were
+// running. It deletes nothing. The reason becomes their state reason. Calling it again writes nothing.
+//
+// It suspends the processes of Auto Scaling groups that would replace the instances, until their owner resumes them.
+// Fleets and Spot requests do not replace a stopped instance.
+func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error) {
+	if err := checkReason(reason); err != nil {
+		return nil, err
+	}
+	reason = cmp.Or(reason, "The operator stopped all instances of the account")
+	for g := range store.ScalingGroups.Prefix(tx, "name", store.Key(account, "")) {
+		if err := holdGroup(tx, g, reason); err != nil {
+			return nil, err
+		}
+	}
+	for i := range store.Instances.By(tx, "account", account) {
+		running := i.Effective() == model.WantRunning
+		interrupted := i.Effective() == model.WantStopped && strings.HasPrefix(i.Reason.Code, "Server.Spot") // it would start again
+		if !running && !interrupted {
+			continue
+		}
+		if err := lifecycle.Stop(tx, i, false); err != nil {
+			return nil, err
+		}
+		next := *store.Instances.Get(tx, i.ID)
+		next.Reason = model.ReasonFor(model.CodeAccountStopped, reason)
+		next.Transition = strings.Replace(next.Transition, "User", "Service", 1)
+		if err := store.Instances.Put(tx, &next); err != nil {
+			return nil, err
+		}
+		if running {
+			stopped = append(stopped, i.ID)
+		}
+	}
+	return stopped, nil
+}
+
+// holdGroup suspends a group's heldProcesses, and keeps the reasons of those that its owner has suspended.
+func holdGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
+	next := *g
+	next.Suspended = map[string]string{}
+	for _, process := range heldProcesses {
+		next.Suspended[process] = "Administrative suspension: " + reason
+	}
+	maps.Copy(next.Suspended, g.Suspended)
+	if g.Deleting || len(next.Suspended) == len(g.Suspended) {
+		return nil
+	}
+	return store.ScalingGroups.Put(tx, &next)
+}
