@@ -1,0 +1,114 @@
+// Code generated from gen/models and gen/members/fis.txt; DO NOT EDIT.
+
+package fis
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes AWS Fault Injection Simulator.
+var Service = &protocol.Service{
+	Name: "fis", Signs: "fis", Policy: "fis", Protocols: []protocol.Protocol{protocol.RESTJSON},
+	Version: "2020-12-01", Namespace: "", Target: "", Global: false,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
+	Routes: []protocol.Route{
+		{Action: "CreateExperimentTemplate", Method: "POST", Path: "/experimentTemplates", Status: 200},
+		{Action: "CreateTargetAccountConfiguration", Method: "POST", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},
+		{Action: "DeleteExperimentTemplate", Method: "DELETE", Path: "/experimentTemplates/{id}", Status: 200},
+		{Action: "DeleteTargetAccountConfiguration", Method: "DELETE", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},
+		{Action: "GetAction", Method: "GET", Path: "/actions/{id}", Status: 200},
+		{Action: "GetExperiment", Method: "GET", Path: "/experiments/{id}", Status: 200},
+		{Action: "GetExperimentTargetAccountConfiguration", Method: "GET", Path: "/experiments/{id}/targetAccountConfigurations/{accountId}", Status: 200},
+		{Action: "GetExperimentTemplate", Method: "GET", Path: "/experimentTemplates/{id}", Status: 200},
+		{Action: "GetSafetyLever", Method: "GET", Path: "/safetyLevers/{id}", Status: 200},
+		{Action: "GetTargetAccountConfiguration", Method: "GET", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},
+		{Action: "GetTargetResourceType", Method: "GET", Path: "/targetResourceTypes/{resourceType}", Status: 200},
+		{Action: "ListActions", Method: "GET", Path: "/actions", Status: 200},
+		{Action: "ListExperimentResolvedTargets", Method: "GET", Path: "/experiments/{id}/resolvedTargets", Status: 200},
+		{Action: "ListExperimentTargetAccountConfigurations", Method: "GET", Path: "/experiments/{id}/targetAccountConfigurations", Status: 200},
+		{Action: "ListExperimentTemplates", Method: "GET", Path: "/experimentTemplates", Status: 200},
+		{Action: "ListExperiments", Method: "GET", Path: "/experiments", Status: 200},
+		{Action: "ListTagsForResource", Method: "GET", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "ListTargetAccountConfigurations", Method: "GET", Path: "/experimentTemplates/{id}/targetAccountConfigurations", Status: 200},
+		{Action: "ListTargetResourceTypes", Method: "GET", Path: "/targetResourceTypes", Status: 200},
+		{Action: "StartExperiment", Method: "POST", Path: "/experiments", Status: 200},
+		{Action: "StopExperiment", Method: "DELETE", Path: "/experiments/{id}", Status: 200},
+		{Action: "TagResource", Method: "POST", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "UntagResource", Method: "DELETE", Path: "/tags/{resourceArn}", Status: 200},
+		{Action: "UpdateExperimentTemplate", Method: "PATCH", Path: "/experimentTemplates/{id}", Status: 200},
+		{Action: "UpdateSafetyLeverState", Method: "PATCH", Path: "/safetyLevers/{id}/state", Status: 200},
+		{Action: "UpdateTargetAccountConfiguration", Method: "PATCH", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},
+	},
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CreateExperimentTemplate",
+	"CreateTargetAccountConfiguration",
+	"DeleteExperimentTemplate",
+	"DeleteTargetAccountConfiguration",
+	"GetAction",
+	"GetExperiment",
+	"GetExperimentTargetAccountConfiguration",
+	"GetExperimentTemplate",
+	"GetSafetyLever",
+	"GetTargetAccountConfiguration",
+	"GetTargetResourceType",
+	"ListActions",
+	"ListExperimentResolvedTargets",
+	"ListExperimentTargetAccountConfigurations",
+	"ListExperimentTemplates",
+	"ListExperiments",
+	"ListTagsForResource",
+	"ListTargetAccountConfigurations",
+	"ListTargetResourceTypes",
+	"StartExperiment",
+	"StopExperiment",
+	"TagResource",
+	"UntagResource",
+	"UpdateExperimentTemplate",
+	"UpdateSafetyLeverState",
+	"UpdateTargetAccountConfiguration",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"CreateExperimentTemplate",
+	"GetExperimentTemplate",
+	"ListExperimentTemplates",
+	"UpdateExperimentTemplate",
+	"DeleteExperimentTemplate",
+	"StartExperiment",
+	"GetExperiment",
+	"ListExperiments",
+	"StopExperiment",
+	"ListExperimentResolvedTargets",
+	"ListActions",
+	"GetAction",
+	"ListTargetResourceTypes",
+	"GetTargetResourceType",
+	"TagResource",
+	"UntagResource",
+	"ListTagsForResource",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"CreateExperimentTemplate":      "{\"actions\":{\"x\":{\"actionId\":\"x\"}},\"clientToken\":\"x\",\"description\":\"x\",\"roleArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"stopConditions\":[{\"source\":\"x\"}]}",
+	"GetExperimentTemplate":         "{\"id\":\"x\"}",
+	"ListExperimentTemplates":       "{}",
+	"UpdateExperimentTemplate":      "{\"id\":\"x\"}",
+	"DeleteExperimentTemplate":      "{\"id\":\"x\"}",
+	"StartExperiment":               "{\"clientToken\":\"x\",\"experimentTemplateId\":\"x\"}",
+	"GetExperiment":                 "{\"id\":\"x\"}",
+	"ListExperiments":               "{}",
+	"StopExperiment":                "{\"id\":\"x\"}",
+	"ListExperimentResolvedTargets": "{\"id\":\"x\"}",
+	"ListActions":                   "{}",
+	"GetAction":                     "{\"id\":\"x\"}",
+	"ListTargetResourceTypes":       "{}",
+	"GetTargetResourceType":         "{\"resourceType\":\"x\"}",
+	"TagResource":                   "{\"resourceArn\":\"xxxxxxxxxxxxxxxxxxxx\",\"tags\":{\"x\":\"x\"}}",
+	"UntagResource":                 "{\"resourceArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+	"ListTagsForResource":           "{\"resourceArn\":\"xxxxxxxxxxxxxxxxxxxx\"}",
+}
