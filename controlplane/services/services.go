@@ -5,8 +5,10 @@ package services
 import (
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
+	"github.com/micacloud/mica/controlplane/services/budgets"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/cloudwatch"
+	"github.com/micacloud/mica/controlplane/services/costexplorer"
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/ebsdirect"
 	"github.com/micacloud/mica/controlplane/services/ec2"
@@ -44,8 +46,10 @@ func New(c Config) *kit.Env {
 	return kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
+		budgets.With(c.EC2.Quotas),
 		cloudtrail.New,
 		cloudwatch.New,
+		costexplorer.New,
 		dlm.New,
 		ebsdirect.New,
 		ec2.With(c.EC2),

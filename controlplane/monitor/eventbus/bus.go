@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"strings"
 	"sync"
 	"time"
 
@@ -265,6 +266,9 @@ func (b *Bus) deliver(ctx context.Context, v store.View) (bool, error) {
 
 // try sends a delivery once. A target or subscription that is gone wants nothing.
 func (b *Bus) try(ctx context.Context, v store.View, d *model.Delivery) error {
+	if address, ok := strings.CutPrefix(d.Target, mailTarget); ok && d.Rule == "" {
+		return b.Targets.toMailbox(ctx, address, d.Event)
+	}
 	if d.Rule == "" {
 		return b.Targets.Post(ctx, d.Target, []byte(d.Event))
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/budget"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
@@ -94,6 +95,9 @@ func (a *API) startInstances(c *action.Call, in *gen.StartInstancesRequest) (*ge
 
 // start begins a stopped instance's next boot.
 func (a *API) start(c *action.Call, i *model.Instance) error {
+	if err := budget.CheckLaunch(c.Tx, i.Account); err != nil {
+		return err
+	}
 	instanceType := a.deps.Types.Get(i.Type)
 	if instanceType == nil {
 		return apierr.New("Unsupported",

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/budget"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
@@ -290,6 +291,9 @@ func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error)
 // placeLaunch decides how many instances there are to be, in which zone, on which
 // hosts. The number is one decision: what hosts and subnet both have room for.
 func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
+	if err := budget.CheckLaunch(c.Tx, c.Account); err != nil {
+		return scheduler.Placement{}, err
+	}
 	if err := l.resolveDevices(c); err != nil {
 		return scheduler.Placement{}, err
 	}

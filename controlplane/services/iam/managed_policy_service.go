@@ -138,6 +138,6 @@ var jobPolicies = []kit.Policy{
 		"rds:*", "dynamodb:*", "elasticache:*", "redshift:*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*",
 		"cloudwatch:DeleteAlarms", "cloudwatch:PutMetricAlarm", "ec2:DescribeAvailabilityZones", "ec2:DescribeSecurityGroups",
 		"ec2:DescribeSubnets", "ec2:DescribeVpcs", "logs:Describe*", "logs:FilterLogEvents", "logs:GetLogEvents", "sns:Get*", "sns:List*"),
-	simplePolicy(jobFunctionPath, "Billing", "Allows managing billing and costs. Mica has no billing service.",
+	simplePolicy(jobFunctionPath, "Billing", "Allows managing billing and costs.",
 		"aws-portal:*", "billing:*", "budgets:*", "ce:*", "cur:*", "payments:*"),
 }

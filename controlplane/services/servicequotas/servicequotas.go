@@ -66,6 +66,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 
 // serviceNames are the services that have quotas, as Service Quotas names them.
 var serviceNames = map[string]string{
+	"budgets":        "AWS Budgets",
 	"ebs":            "Amazon Elastic Block Store (Amazon EBS)",
 	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"route53":        "Amazon Route 53",
