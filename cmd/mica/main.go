@@ -53,6 +53,7 @@ func root() *cobra.Command {
 	daemon.GlobalFlags(c.PersistentFlags())
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), withClusterPort(tokenCommand()), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
 	c.AddCommand(launchCommand(), lsCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), versionCommand())
+	c.AddCommand(usageCommand(), budgetCommand())
 	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), vpnCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(passwordCommand(), execCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())

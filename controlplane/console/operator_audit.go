@@ -40,6 +40,8 @@ var operatorActions = map[string]string{
 	"PUT encryption":              "SetTunnelEncryption",
 	"PUT rebalancing":             "SetRebalancing",
 	"POST quotas":                 "GrantQuota",
+	"PUT accounts/*/budget":       "SetBudget",
+	"DELETE accounts/*/budget":    "RemoveBudget",
 	"PUT backups":                 "ScheduleBackups",
 	"POST accounts":               "CreateAccount",
 	"PUT accounts/*/quotas":       "SetQuotas",
