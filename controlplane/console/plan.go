@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -21,10 +22,11 @@ type Preview interface {
 
 // plan is what a launch would make.
 type plan struct {
-	Instances int    `json:"instances"`
-	Volumes   int    `json:"volumes"`
-	GiB       int    `json:"gib"`
-	Zone      string `json:"zone"`
+	Instances int         `json:"instances"`
+	Volumes   int         `json:"volumes"`
+	GiB       int         `json:"gib"`
+	Zone      string      `json:"zone"`
+	Price     launchPrice `json:"price"`
 	// Hosts, with how many instances each would get, and why the first was chosen, are for the operator.
 	Hosts map[string]int `json:"hosts,omitempty"`
 	Why   string         `json:"why,omitempty"`
@@ -77,7 +79,7 @@ func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
 }
 
 func planOf(v store.View, changes []store.Change, operator bool) plan {
-	p := plan{Hosts: map[string]int{}}
+	p := plan{Hosts: map[string]int{}, Price: priceOf(price.Current(v), changes)}
 	for _, change := range changes {
 		if change.Before != nil {
 			continue
