@@ -68,6 +68,7 @@ var benches = []bench{
 	{"pages of 1,000 instances a second by boto3, simulated hosts / a server that answers at once", 0.9, "higher", true, botoAlone("describe", botoPage)},
 	{"answers with 1,000 of 2,000 instances a second to boto3, simulated hosts / moto", 10, "higher", true, botoMoto},
 	{"mica ls of 100 instances / aws ec2 describe-instances (s)", 0.2, "lower", true, listInstances},
+	{"a month's cost report, 1,000 accounts / 100 accounts (s)", 12, "lower", false, reportScale},
 	{"memory an instance (B) / 1 KiB", 1.5, "lower", false, instanceMemory},
 	{"restoring a snapshot of 1,000,000 instances / reading the file (s)", 10, "lower", false, restore},
 	{"membership change among 1,000 interfaces / full iptables-restore (s)", 0.02, "lower", false, membershipChange},
