@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { about, ec2Version, form, type Params } from "../data/api.ts";
+import { money } from "../data/money.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Wrong } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
@@ -26,7 +27,16 @@ export function Findings({ data }: { data: string }): VNode {
   return <div role="status" class="stack">{found?.map((f) => <p class="error"><Mark is="warn" /><span>{w.line(f.line)}: {f.text}</span></p>)}</div>;
 }
 
-interface Made { readonly instances: number; readonly volumes: number; readonly gib: number; readonly zone: string; readonly hosts?: Readonly<Record<string, number>>; readonly why?: string }
+interface Price { readonly currency: string; readonly hourly: number; readonly monthly: number; readonly stopped: number }
+
+const PriceFacts = ({ of: p }: { of: Price }): VNode => (
+  <>
+    <dt>{w.price}</dt><dd><b>{w.perHour(money(p.hourly, p.currency))}</b><br />{w.perMonth(money(p.monthly, p.currency))}</dd>
+    <dt>{w.whenStopped}</dt><dd>{w.perMonth(money(p.stopped, p.currency))}</dd>
+  </>
+);
+
+interface Made { readonly price?: Price; readonly instances: number; readonly volumes: number; readonly gib: number; readonly zone: string; readonly hosts?: Readonly<Record<string, number>>; readonly why?: string }
 
 interface PlanProps {
   readonly region: string;
@@ -49,6 +59,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         <dt>{w.takes}</dt><dd>{takes}</dd>
         {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
         {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
+        {made?.price !== undefined && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}
       {!quiet && <Wrong of={wrong} />}

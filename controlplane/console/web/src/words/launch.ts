@@ -2,6 +2,10 @@
 import { count, plural } from "../words.ts";
 
 export const launchWords = {
+  price: "Price",
+  whenStopped: "If stopped",
+  perHour: (amount: string) => `${amount} per hour`,
+  perMonth: (amount: string) => `${amount} per month`,
   disk: "Root volume (GiB)",
   imageSize: "Image default",
   title: "Launch an instance",

@@ -1,0 +1,80 @@
+/** An account's own budgets, and the budgets that the operator sets. */
+import { done, json, target } from "./api.ts";
+import { cloud } from "./cloud.ts";
+import type { Amount } from "./costs.ts";
+import { quoted } from "./tools.ts";
+
+/** The name under which an account sees the operator's budget. */
+export const operatorBudget = "operator-budget";
+
+export interface Alert {
+  readonly NotificationType: string;
+  readonly ComparisonOperator: string;
+  readonly Threshold: number;
+  readonly ThresholdType?: string;
+}
+
+export interface Budget {
+  readonly BudgetName: string;
+  readonly BudgetLimit: Amount;
+  readonly PlannedBudgetLimits?: object;
+  readonly TimeUnit: "DAILY" | "MONTHLY" | "QUARTERLY" | "ANNUALLY" | "CUSTOM";
+  readonly CalculatedSpend: { readonly ActualSpend: Amount; readonly ForecastedSpend?: Amount };
+}
+
+const call = <T>(action: string, body: object): Promise<T> =>
+  target<T>(cloud.session?.regions[0] ?? "", "budgets", `AWSBudgetServiceGateway.${action}`, { AccountId: cloud.session?.account, ...body });
+
+/** Calls an action that changes a budget, and reports its equivalent command. */
+export async function changeBudget(action: string, body: object): Promise<void> {
+  await call(action, body);
+  const name = action.replace(/\B[A-Z]/g, "-$&").toLowerCase();
+  done({ command: `aws budgets ${name} --account-id ${cloud.session?.account} --cli-input-json ${quoted(JSON.stringify(body))}` });
+}
+
+async function listAll<T>(action: string, member: string, NextToken?: string): Promise<T[]> {
+  const page = await call<Record<string, T[]> & { NextToken?: string }>(action, { NextToken });
+  return [...(page[member] ?? []), ...(page.NextToken === undefined ? [] : await listAll<T>(action, member, page.NextToken))];
+}
+
+export async function listBudgets(): Promise<[Budget, Alert[]][]> {
+  const [budgets, alerts] = await Promise.all([
+    listAll<Budget>("DescribeBudgets", "Budgets"),
+    listAll<{ BudgetName: string; Notifications: Alert[] }>("DescribeBudgetNotificationsForAccount", "BudgetNotificationsForAccount"),
+  ]);
+  return budgets.map((b) => [b, alerts.find((a) => a.BudgetName === b.BudgetName)?.Notifications ?? []]);
+}
+
+const signs: Readonly<Record<string, string>> = { GREATER_THAN: ">", LESS_THAN: "<", EQUAL_TO: "≥" };
+
+export const alertText = (a: Alert): string =>
+  `${a.NotificationType.toLowerCase()} ${signs[a.ComparisonOperator]} ${a.Threshold}${a.ThresholdType === "ABSOLUTE_VALUE" ? "" : "%"}`;
+
+export interface Settings {
+  readonly amount: number;
+  readonly period: string;
+  readonly from: string;
+  readonly to?: string;
+  readonly stops: boolean;
+  readonly notify: readonly string[];
+}
+
+export interface AccountBudget extends Settings {
+  readonly account: string;
+  readonly name: string;
+  readonly currency: string;
+  readonly spent: number;
+  readonly forecast?: number;
+  readonly state: "ok" | "exceeded" | "blocked" | "inactive";
+}
+
+export async function setAccountBudget(account: string, settings: Settings): Promise<void> {
+  const b = await json<AccountBudget>(`operator/accounts/${account}/budget`, "PUT", settings);
+  const flags = `--period ${b.period} --from ${b.from} --to ${b.to ?? "never"} --notify-only=${!b.stops} --notify=${quoted(b.notify.join(","))}`;
+  done({ command: `mica budget set ${account} ${b.amount} ${flags}` });
+}
+
+export async function removeAccountBudget(account: string): Promise<void> {
+  await json(`operator/accounts/${account}/budget`, "DELETE");
+  done({ command: `mica budget remove ${account}` });
+}

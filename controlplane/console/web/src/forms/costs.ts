@@ -1,0 +1,113 @@
+/** Forms for budgets and cost allocation tags. */
+import { listUsage } from "../data/accounts.ts";
+import { done } from "../data/api.ts";
+import { alertText, changeBudget, setAccountBudget, type AccountBudget, type Alert, type Budget } from "../data/budgets.ts";
+import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
+import { quoted } from "../data/tools.ts";
+import { topicName, topicsIn } from "../data/topics.ts";
+import type { Choice, Form, FormField, Values } from "../parts/form.ts";
+import { budgetWords as w, costWords } from "../words/costs.ts";
+
+const choices = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
+const lines = (text: string): string[] => text.split("\n").map((line) => line.trim()).filter(Boolean);
+const amountField = (initial?: number): FormField =>
+  ({ kind: "number", name: "amount", label: w.amount, min: 0, step: "any", ...(initial === undefined ? {} : { initial }) });
+const amountOf = (v: Values): string => v.number("amount").toLocaleString("en", { useGrouping: false, maximumFractionDigits: 10 });
+
+async function topicChoices(v: Values): Promise<Choice[]> {
+  const topics = await topicsIn(v.region).catch(() => []); // a user who may not list topics can still enter an address
+  return [{ value: "", label: w.noTopic }, ...topics.map((value) => ({ value, label: topicName(value) }))];
+}
+
+const alertFields: readonly FormField[] = [
+  { kind: "select", name: "topic", label: w.topic, optional: true, choices: topicChoices },
+  { kind: "text", name: "email", label: w.email, help: w.emailHelp, optional: true },
+  { kind: "number", name: "threshold", label: w.threshold, initial: 80, min: 0, step: "any" },
+  { kind: "check", name: "forecast", label: w.ofForecast },
+];
+
+/** Returns the alert that a form describes, or nothing if it has no recipient. */
+function alertOf(v: Values): object | undefined {
+  const Subscribers = [{ SubscriptionType: "SNS", Address: v.text("topic") }, { SubscriptionType: "EMAIL", Address: v.text("email") }]
+    .filter((s) => s.Address !== "");
+  const NotificationType = v.checked("forecast") ? "FORECASTED" : "ACTUAL";
+  const Notification: Alert = { NotificationType, ComparisonOperator: "GREATER_THAN", Threshold: v.number("threshold") };
+  return Subscribers.length === 0 ? undefined : { Notification, Subscribers };
+}
+
+export const createBudget: Form = {
+  action: w.create, text: w.createText,
+  fields: [
+    { kind: "text", name: "name", label: w.name },
+    { kind: "select", name: "kind", label: w.kind, choices: choices(w.kinds) },
+    amountField(),
+    { kind: "select", name: "period", label: w.period, choices: choices(w.timeUnits).filter((c) => c.value !== "CUSTOM") },
+    ...alertFields,
+  ],
+  run: async (v) => {
+    const Amount = amountOf(v), alert = alertOf(v);
+    const counted = v.text("kind") === "hours"
+      ? { BudgetType: "USAGE", BudgetLimit: { Amount, Unit: "Hrs" }, CostFilters: { UsageTypeGroup: ["EC2: Running Hours"] } }
+      : { BudgetType: "COST", BudgetLimit: { Amount, Unit: (await monthForecast())?.Unit ?? "USD" } };
+    const Budget = { BudgetName: v.text("name"), TimeUnit: v.text("period"), ...counted };
+    await changeBudget("CreateBudget", { Budget, NotificationsWithSubscribers: alert && [alert] });
+  },
+};
+
+export const changeAmount = (b: Budget): Form => ({
+  action: w.change, fields: [amountField(Number(b.BudgetLimit.Amount))],
+  run: (v) => changeBudget("UpdateBudget", { NewBudget: { ...b, CalculatedSpend: undefined, BudgetLimit: { ...b.BudgetLimit, Amount: amountOf(v) } } }),
+});
+
+export const addAlert = ({ BudgetName }: Budget): Form => ({
+  action: w.addAlert, fields: alertFields,
+  run: async (v) => {
+    const alert = alertOf(v);
+    if (alert === undefined) throw new Error(w.noRecipient);
+    await changeBudget("CreateNotification", { BudgetName, ...alert });
+  },
+});
+
+export const removeAlert = ({ BudgetName }: Budget, alerts: readonly Alert[]): Form => ({
+  action: w.removeAlert,
+  fields: [{ kind: "select", name: "alert", label: w.alert, choices: alerts.map((a, n) => ({ value: String(n), label: alertText(a) })) }],
+  run: (v) => changeBudget("DeleteNotification", { BudgetName, Notification: alerts[v.number("alert")] }),
+});
+
+const accountChoices = async (): Promise<Choice[]> => (await listUsage()).map((a) => ({ value: a.id, label: a.name || a.id }));
+
+/** The operator's form for a new or an existing budget. */
+export const accountBudget = (b?: AccountBudget): Form => ({
+  action: w.set, text: w.setText,
+  fields: [
+    { kind: "select", name: "account", label: w.account, choices: b === undefined ? accountChoices : [{ value: b.account, label: b.name }] },
+    amountField(b?.amount),
+    {
+      kind: "select", name: "period", label: w.period, initial: b?.period ?? "month",
+      choices: choices({ month: w.timeUnits.MONTHLY, term: w.timeUnits.CUSTOM }),
+    },
+    { kind: "text", name: "from", label: w.from, help: w.fromHelp, placeholder: "YYYY-MM-DD", optional: true, initial: b?.from ?? "" },
+    { kind: "text", name: "to", label: w.to, placeholder: "YYYY-MM-DD", optional: true, initial: b?.to ?? "" },
+    { kind: "check", name: "stops", label: w.stops, initial: b?.stops ?? true },
+    { kind: "lines", name: "notify", label: w.notify, help: w.notifyHelp, optional: true, initial: b?.notify.join("\n") ?? "" },
+  ],
+  run: (v) => setAccountBudget(v.text("account"), {
+    amount: v.number("amount"), period: v.text("period"), from: v.text("from"), to: v.text("to") || "never",
+    stops: v.checked("stops"), notify: lines(v.text("notify")),
+  }),
+});
+
+export async function allocationTags(): Promise<Form> {
+  const active = await activeTags();
+  return {
+    action: costWords.setTags,
+    fields: [{ kind: "lines", name: "keys", label: costWords.tagKeys, help: costWords.tagKeysHelp, optional: true, initial: active.join("\n") }],
+    run: async (v) => {
+      const wanted = lines(v.text("keys"));
+      const changes = [...new Set([...active, ...wanted])].map((TagKey) => ({ TagKey, Status: wanted.includes(TagKey) ? "Active" : "Inactive" }));
+      if (changes.length === 0) return;
+      await costExplorer("UpdateCostAllocationTagsStatus", { CostAllocationTagsStatus: changes });
+      done({ command: `aws ce update-cost-allocation-tags-status --cost-allocation-tags-status ${quoted(JSON.stringify(changes))}` });
+    },
+  };
+}

@@ -1,0 +1,112 @@
+/** The cost report. The address keeps its period, its grouping, and the operator's choice of a class or an account. */
+import type { VNode } from "preact";
+import { useCloud } from "../data/cloud.ts";
+import {
+  activeTags, exportReport, granularityOf, groupOf, lastDay, loadReport, monthStart, scopesOf, totalOf, type Query, type Report, type Row,
+} from "../data/costs.ts";
+import { save } from "../data/key.ts";
+import { money } from "../data/money.ts";
+import { quoted } from "../data/tools.ts";
+import { allocationTags } from "../forms/costs.ts";
+import { useAnswer } from "../parts/answer.ts";
+import { FormButton } from "../parts/form-button.tsx";
+import { Field, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { setQuery, useRoute } from "../parts/route.ts";
+import { costWords as w } from "../words/costs.ts";
+import { CostChart } from "./costs-chart.tsx";
+import { CostsFrame, Share } from "./costs-frame.tsx";
+
+/** The first month of each period and the month after it, counted from the current month. */
+const months = new Map<string, readonly [number, number]>([["previous", [-1, 0]], ["quarter", [-2, 1]], ["year", [-11, 1]]]);
+
+function queryOf(address: URLSearchParams, operator: boolean): Query {
+  const [first, after] = months.get(address.get("period") ?? "") ?? [0, 1];
+  return {
+    start: monthStart(first), end: monthStart(after), step: after - first > 3 ? "month" : "day",
+    by: address.get("by") ?? (operator ? "account" : "service"), account: address.get("account") ?? "", class: address.get("class") ?? "",
+  };
+}
+
+function commandOf(q: Query, operator: boolean): string {
+  const scope = (q.class && ` --class ${quoted(q.class)}`) + (q.account && ` --account ${quoted(q.account)}`);
+  if (operator) return `mica usage --from ${q.start} --to ${lastDay(q)} --by ${quoted(q.by)}${scope}`;
+  const period = `--time-period Start=${q.start},End=${q.end} --granularity ${granularityOf(q)}`;
+  return `aws ce get-cost-and-usage ${period} --metrics UnblendedCost --group-by ${quoted(JSON.stringify([groupOf(q.by)]))}`;
+}
+
+const groupName = (by: string): string => new Map<string, string>(Object.entries(w.groups)).get(by) ?? w.tag(by.slice(4));
+
+/** A menu whose value is kept in the address under `name`. */
+const Menu = ({ label, name, value, options }: { label: string; name: string; value: string; options: readonly (readonly string[])[] }): VNode => (
+  <Field label={label}>{(id) => (
+    <select id={id} class="input" onChange={(e) => setQuery(name, e.currentTarget.value)}>
+      {options.map(([v, text]) => <option key={v} value={v} selected={v === value}>{text}</option>)}
+    </select>
+  )}</Field>
+);
+
+function Scope({ query }: { query: Query }): VNode {
+  const [scopes] = useAnswer(() => scopesOf(query));
+  const menu = (key: "class" | "account"): VNode =>
+    <Menu label={w.groups[key]} name={key} value={query[key]} options={[["", w.all], ...(scopes?.[key] ?? []).map((name) => [name, name])]} />;
+  return <>{menu("class")}{menu("account")}</>;
+}
+
+/** Returns one row for each group, the most expensive first. */
+function totalsOf(report: Report): Row[] {
+  const totals = new Map<string, Row>();
+  for (const r of report.rows) {
+    const before = totals.get(r.group);
+    totals.set(r.group, { ...r, cost: r.cost + (before?.cost ?? 0), quantity: r.quantity + (before?.quantity ?? 0) });
+  }
+  return [...totals.values()].sort((a, b) => b.cost - a.cost);
+}
+
+function Results({ query }: { query: Query }): VNode {
+  const [report, failure] = useAnswer(() => loadReport(query));
+  const [busy, wrong, run] = useWork();
+  if (report === undefined) return <Wrong of={failure} />;
+  if (report.rows.length === 0) return <p class="quiet">{w.none}</p>;
+  const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups), quantities = query.by === "usage-type";
+  const download = (): void => run(async () => save(`usage-${query.start}-${lastDay(query)}.csv`, await exportReport(report)));
+  return (
+    <>
+      <dl class="facts">
+        <dt>{w.total}</dt><dd><b>{money(total, currency)}</b></dd>
+        {forecast !== undefined && <><dt>{w.forecastUntil(lastDay(query))}</dt><dd>{money(forecast, currency)}</dd></>}
+      </dl>
+      <CostChart report={report} groups={groups.map((g) => g.group)} />
+      <Part title={w.breakdown} more={<button class="btn small push" disabled={busy} onClick={download}>{w.export}</button>}>
+        <Wrong of={wrong} />
+        <table class="table breakdown">
+          <thead>
+            <tr><th>{groupName(query.by)}</th>{quantities && <th class="num p2">{w.quantity}</th>}<th class="num">{w.cost}</th><th class="p2">{w.share}</th></tr>
+          </thead>
+          <tbody>{groups.map((g) => (
+            <tr key={g.group}>
+              <td class="tall reason">{g.group || w.unset}</td>{quantities && <td class="num p2">{money(g.quantity, g.unit)}</td>}
+              <td class="num">{money(g.cost, currency)}</td><td class="p2"><Share of={total > 0 ? g.cost / total : 0} /></td>
+            </tr>
+          ))}</tbody>
+        </table>
+      </Part>
+    </>
+  );
+}
+
+export function Costs(): VNode {
+  const operator = useCloud().session?.operator === true, address = useRoute().searchParams, query = queryOf(address, operator);
+  const [tags = []] = useAnswer(activeTags);
+  const groups = [...Object.keys(w.groups).filter((by) => operator || by !== "class"), ...tags.map((key) => `tag:${key}`)];
+  return (
+    <CostsFrame command={commandOf(query, operator)}>
+      <div class="row wrap cost-menus">
+        <Menu label={w.period} name="period" value={address.get("period") ?? "month"} options={Object.entries(w.periods)} />
+        <Menu label={w.groupBy} name="by" value={query.by} options={groups.map((by) => [by, groupName(by)])} />
+        {operator && <><Scope key={query.start} query={query} /><span class="push"><FormButton label={w.setTags} form={allocationTags} /></span></>}
+      </div>
+      <Results key={JSON.stringify(query)} query={query} />
+      <p class="quiet">{w.about}</p>
+    </CostsFrame>
+  );
+}
