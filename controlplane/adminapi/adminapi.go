@@ -151,6 +151,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+PathImageAliases, answer(a.imageAliases))
 	handle("POST "+PathImageAliases, answer(a.addImageAlias))
 	handle("DELETE "+PathImageAliases, answer(a.removeImageAliases))
+	handle("GET "+PathCourse, answer(a.courseProgress))
 	handle("GET /v1/fleet", answer(a.fleet))
 	handle("GET /v1/instances", answer(a.instances))
 	handle("GET /v1/instances/{id}", answer(a.explain))

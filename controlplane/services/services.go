@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/cloudwatch"
 	"github.com/micacloud/mica/controlplane/services/costexplorer"
+	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/ebsdirect"
 	"github.com/micacloud/mica/controlplane/services/ec2"
@@ -50,6 +51,7 @@ func New(c Config) *kit.Env {
 		cloudtrail.New,
 		cloudwatch.New,
 		costexplorer.New,
+		course.New,
 		dlm.New,
 		ebsdirect.New,
 		ec2.With(c.EC2),

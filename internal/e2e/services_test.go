@@ -55,6 +55,9 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Config{}).Registry.Actions() {
+		if a.Service == "course" {
+			continue // the AWS CLI does not have it (TestCourseOnSimulatedHosts)
+		}
 		switch a.Name {
 		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":
 			continue // they need a real guest (TestSystemsManager)

@@ -180,6 +180,7 @@ func TestLaws(t *testing.T) {
 				{"CreateListener", "LoadBalancerArn={elasticloadbalancing.LoadBalancerArn}&Protocol=TCP&Port=80&DefaultActions.member.1.Type=forward&DefaultActions.member.1.TargetGroupArn={elasticloadbalancing.TargetGroupArn}"},
 				{"RegisterTargets", "TargetGroupArn={elasticloadbalancing.TargetGroupArn}&Targets.member.1.Id={InstanceId}"},
 			},
+			"course":          {{"CheckStep", `{"StepId": "first-instance/launch"}`}},
 			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
 			"ebs":             {{"StartSnapshot", `{"VolumeSize": 1, "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"rbin":            {{"CreateRule", `{"ResourceType": "EBS_SNAPSHOT", "RetentionPeriod": {"RetentionPeriodValue": 1, "RetentionPeriodUnit": "DAYS"}, "Tags": [{"Key": "team", "Value": "a"}]}`}},
@@ -238,6 +239,7 @@ func plausible(v store.View) map[string]string {
 		"servicequotas.ServiceCode": "vpc", "servicequotas.QuotaCode": "L-F678F1CE", "servicequotas.ResourceARN": quotaARN,
 		"DashboardName": "web", "DashboardBody": "{}", "AlarmName": "hot", "AlarmNames": "hot", "AlarmRule": "ALARM(hot)", "StateValue": "ALARM", "MetricName": "CPUUtilization", "Namespace": "AWS/EC2", "ssm.Name": "/app/db", "ssm.Names": "/app/db", "ssm.Path": "/app", "ssm.ResourceId": "/app/db", "ssm.ResourceType": "Parameter", "ssm.Type": "String", "ssm.Labels": "live",
 		"AutoScalingGroupName": "fleet", "autoscaling.PolicyName": "more", "LifecycleHookName": "wait", "LaunchConfigurationName": "old", "LaunchTemplateName": "db",
+		"course.StepId": "first-instance/launch", "course.ExerciseId": "first-instance",
 		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
 	}
 	maps.Copy(out, accessNames)

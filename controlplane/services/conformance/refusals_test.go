@@ -24,6 +24,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
 		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
 		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
+		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},
 		"dlm":                  {"CreateLifecyclePolicy", `{"State": "WARM"}`, "InvalidRequestException"},
 		"ebs":                  {"StartSnapshot", `{"VolumeSize": 0}`, "ValidationException"},
 		"ec2":                  {"CreateVolume", "VolumeType=tape", "InvalidParameterValue"},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 )
@@ -47,7 +48,7 @@ func TestDocumentedConditionKeysAreSet(t *testing.T) {
 // missingKeys returns the documented keys of an action that none of its sample requests sets.
 func (w *world) missingKeys(a *wire.Action[*action.Call], implied []wire.Resource) (missing []string) {
 	rows := authref.Of(a.Of.Action(a.Name))
-	if rows == nil {
+	if rows == nil && !models.Own(a.Service) {
 		w.t.Errorf("%s is not in the authorization reference: run make update-keys", a.Name)
 	}
 	var all []wire.Resource
