@@ -61,6 +61,7 @@ var operatorRoutes = []string{
 	"GET devices", "POST hosts/*/add-device", "POST hosts/*/remove-device", "POST hosts/*/disable-device", "POST hosts/*/enable-device",
 	"GET cpu-models", "PUT cpu-models", "GET rebalancing", "PUT rebalancing", "GET rebalancing/plan",
 	"GET usage", "GET budgets", "PUT accounts/*/budget", "DELETE accounts/*/budget",
+	"GET course",
 	"GET encryption", "PUT encryption",
 	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "POST instances/*/migrate",
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",

@@ -520,7 +520,7 @@ export const words = {
   learn: {
     title: "Learn",
     what: "Six exercises in which you break a lab cluster and watch how it responds. The lab runs on your own Linux machine and can be removed completely.",
-    before: "Before you begin",
+    before: "Before you begin the lab",
     questions: {
       "partition-the-leader": "What happens when the leader is cut off from the other servers?",
       "break-the-mtu": "Why do small packets arrive while large packets are dropped?",

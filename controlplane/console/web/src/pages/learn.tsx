@@ -1,13 +1,16 @@
-/** The lab's exercises, each beside what it does to the system. */
+/** The Learn pages: the course, and the lab's exercises, each beside what it does to the system. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useCloud, type Cloud } from "../data/cloud.ts";
+import { cloud, useCloud, type Cloud } from "../data/cloud.ts";
 import { useCluster, type Cluster } from "../data/cluster.ts";
 import { before, lessons, type Block } from "../data/lab.ts";
 import { Frame } from "../frame.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";
 import { states, timeOf, words } from "../words.ts";
+import { courseWords } from "../words/course.ts";
+import { CourseProgress } from "./course-progress.tsx";
+import { ExercisePage, Exercises } from "./course.tsx";
 import { Servers } from "./servers.tsx";
 
 const w = words.learn;
@@ -25,7 +28,7 @@ const Blocks = ({ of }: { of: readonly Block[] }): VNode => (
 export function Learn({ lesson }: { lesson: string }): VNode {
   const n = lessons.findIndex((l) => l.id === lesson);
   const l = lessons[n];
-  if (l === undefined) return <Course />;
+  if (l === undefined) return lesson === "" ? <Overview /> : <ExercisePage key={lesson} id={lesson} />;
   const next = lessons[n + 1];
   return (
     <Frame title={l.title} command="mica lab status">
@@ -42,10 +45,23 @@ export function Learn({ lesson }: { lesson: string }): VNode {
   );
 }
 
-const Course = (): VNode => (
-  <Frame title={w.title} command="mica lab up">
-    <div class="head"><h1>{w.title}</h1><p class="sum">{w.what}</p></div>
-    <ol class="course">{lessons.map((l, n) => <li><span class="n">{n + 1}</span><div><h2><a href={`/learn/${l.id}`}>{l.title}</a></h2><p class="quiet">{w.questions[l.id as keyof typeof w.questions]}</p></div></li>)}</ol>
+const Overview = (): VNode => (
+  <Frame title={w.title} command="mica course list">
+    <div class="head"><h1>{w.title}</h1><p class="sum">{courseWords.about}</p></div>
+    <Exercises />
+    {cloud.session?.operator === true && <CourseProgress />}
+    <Part title={courseWords.lab}>
+      <p class="quiet">{w.what}</p>
+      <ol class="course exercises">
+        {lessons.map((l, n) => (
+          <li>
+            <span class="n">{n + 1}</span>
+            <h3><a href={`/learn/${l.id}`}>{l.title}</a></h3>
+            <p>{w.questions[l.id as keyof typeof w.questions]}</p>
+          </li>
+        ))}
+      </ol>
+    </Part>
     {before !== undefined && <Part title={w.before}><div class="lesson"><Blocks of={before.blocks} /></div></Part>}
   </Frame>
 );

@@ -1,0 +1,27 @@
+/** The labels around the course. The exercises' texts come from the server. */
+export const courseWords = {
+  about: "Do these exercises in your own account. Mica checks each step, and shows what happened on the host.",
+  title: "Course",
+  lab: "Cluster lab",
+  steps: (done: number, all: number) => `${done} of ${all} steps done`,
+  finished: "Exercise complete",
+  instructions: "Instructions",
+  ways: { console: "Console", cli: "AWS CLI" },
+  where: { console: "In the console", cli: "On your computer", guest: "In the instance" },
+  region: "Region",
+  checkStep: (n: number) => `Check step ${n}`,
+  done: "Done",
+  passed: "The check passed.",
+  kept: "Your earlier result still counts.",
+  host: "On the host",
+  show: "Show the host",
+  refresh: "Refresh",
+  cleanup: "Clean up",
+  progress: {
+    title: "Course progress",
+    none: "Nobody has completed a step yet.",
+    account: "Account",
+    latest: "Last step",
+    next: (step: string) => `Next step: ${step}`,
+  },
+} as const;
