@@ -19,6 +19,8 @@ type nameSource func(cmd *cobra.Command) []string
 
 // argumentSources gives the names for the first argument of a command, by that argument's word in the usage line.
 var argumentSources = map[string]nameSource{
+	"EXERCISE[/STEP]": courseNames,
+
 	"NAME|ID": instanceNames, "HOST": hostNames, "ACCOUNT": accountNames, "IMAGE": imageNames, "AMI": imageIDs,
 }
 

@@ -14,7 +14,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Operate the cloud", "host lan instance rebalance encryption cluster token backup mail"},
 	{"Troubleshoot", "doctor explain events log"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
-	{otherGroup, "version"},
+	{otherGroup, "course version"},
 }
 
 const otherGroup = "Other commands"

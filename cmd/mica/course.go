@@ -1,0 +1,231 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+	"github.com/jedib0t/go-pretty/v6/text"
+	"github.com/spf13/cobra"
+
+	api "github.com/micacloud/mica/controlplane/api/wire/gen/course"
+	"github.com/micacloud/mica/controlplane/services/course"
+	"github.com/micacloud/mica/internal/ptr"
+)
+
+func courseCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use: "course", Short: "Do the course's exercises, or see the students' progress",
+		Long: "The course has exercises that you do in your own account. The server checks each step against your resources.\n" +
+			"The web console has the same course under Learn.",
+	}
+	check := studentCommand("check EXERCISE[/STEP]", "Check a step, or an exercise's remaining steps", "first-instance", checkCourse)
+	check.Long = "Check a step, or an exercise's remaining steps up to the first failure. The exit status is 1 if a check fails."
+	check.Flags().String("answer", "", "your `answer`, if the step asks a question")
+	c.AddCommand(
+		studentCommand("list", "List the exercises with your progress", "", listCourse),
+		studentCommand("show EXERCISE[/STEP]", "Show the instructions", "first-instance", showCourse),
+		check,
+		studentCommand("host EXERCISE[/STEP]", "Show what happened on the host", "first-instance/launch", showCourseHost),
+		courseProgressCommand())
+	return c
+}
+
+// courseClient calls the course's API for one command.
+type courseClient struct {
+	cmd *cobra.Command
+	aws *awsClient
+	// exercise has only the steps that the command's argument names.
+	exercise courseExercise
+	oneStep  bool
+}
+
+type courseExercise struct {
+	Title        string
+	Introduction []course.Block `json:",omitempty"`
+	Steps        []courseStep
+	Cleanup      []course.Block `json:",omitempty"`
+}
+
+type courseStep struct {
+	ID          string `json:"StepId"`
+	Title       string
+	Blocks      []course.Block
+	Question    string  `json:",omitempty"`
+	CompletedAt float64 `json:",omitempty"` // Unix time
+}
+
+// studentCommand returns a command that works with any account's credentials. It takes an argument if example is not empty.
+func studentCommand(use, short, example string, run func(*courseClient) error) *cobra.Command {
+	c := withJSON(&cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(len(strings.Fields(example)))})
+	c.Example = strings.TrimRight("  mica course "+c.Name()+" "+example, " ")
+	c.RunE = func(cmd *cobra.Command, args []string) error {
+		aws, err := newAWSClient(cmd)
+		if err != nil {
+			return err
+		}
+		client := &courseClient{cmd: cmd, aws: aws}
+		if len(args) > 0 {
+			if err := client.load(args[0]); err != nil {
+				return err
+			}
+		}
+		return run(client)
+	}
+	clientFlags(c)
+	return c
+}
+
+func courseNames(*cobra.Command) (names []string) {
+	for _, e := range course.Exercises() {
+		names = append(names, e.ID)
+		for _, s := range e.Steps {
+			names = append(names, s.ID)
+		}
+	}
+	return names
+}
+
+func (c *courseClient) call(name string, in map[string]any, out any) error {
+	return c.aws.callJSON(c.cmd.Context(), "course", "MicaCourse."+name, in, out)
+}
+
+func (c *courseClient) printf(format string, args ...any) {
+	fmt.Fprintf(c.cmd.OutOrStdout(), format, args...)
+}
+
+// load fetches an exercise by its name or number, and selects the step that follows a slash.
+func (c *courseClient) load(name string) error {
+	id, step, _ := strings.Cut(name, "/")
+	if n, err := strconv.Atoi(id); err == nil && n >= 1 && n <= len(course.Exercises()) {
+		id = course.Exercises()[n-1].ID
+	}
+	if err := c.call("GetExercise", map[string]any{"ExerciseId": id}, &c.exercise); err != nil || step == "" {
+		return err
+	}
+	var ids []string
+	for _, s := range c.exercise.Steps {
+		if s.ID == id+"/"+step {
+			c.exercise, c.oneStep = courseExercise{Title: c.exercise.Title, Steps: []courseStep{s}}, true
+			return nil
+		}
+		ids = append(ids, s.ID)
+	}
+	return fmt.Errorf("the step %q does not exist; the steps are %s", name, strings.Join(ids, ", "))
+}
+
+func listCourse(c *courseClient) error {
+	var out api.ListExercisesResponse
+	if err := c.call("ListExercises", map[string]any{}, &out); err != nil {
+		return err
+	}
+	if wantsJSON(c.cmd) {
+		return printList(c.cmd, out.Exercises)
+	}
+	t := newTable(c.cmd)
+	t.AppendHeader(table.Row{"", "exercise", "title", "steps done"})
+	for n, e := range out.Exercises {
+		done := fmt.Sprintf("%d/%d", ptr.Val(e.CompletedCount), ptr.Val(e.StepCount))
+		t.AppendRow(table.Row{n + 1, ptr.Val(e.ExerciseId), ptr.Val(e.Title), done})
+	}
+	t.Render()
+	return nil
+}
+
+func showCourse(c *courseClient) error {
+	if wantsJSON(c.cmd) {
+		return printJSON(c.cmd, c.exercise)
+	}
+	c.printf("%s\n", c.exercise.Title)
+	c.printBlocks(c.exercise.Introduction, course.SectionGoal)
+	for _, s := range c.exercise.Steps {
+		c.printf("\n== %s\n", s.Title)
+		c.printBlocks(s.Blocks, course.SectionGoal, course.SectionCLI, course.SectionGuest)
+		switch {
+		case s.CompletedAt != 0:
+			c.printf("\nYou have completed this step.\n")
+		case s.Question != "":
+			c.printf("\nThen run: mica course check %s --answer ANSWER\n", s.ID)
+		default:
+			c.printf("\nThen run: mica course check %s\n", s.ID)
+		}
+	}
+	if !c.oneStep {
+		c.printf("\n== Clean up\n")
+		c.printBlocks(c.exercise.Cleanup, course.SectionGoal, course.SectionCLI)
+	}
+	return nil
+}
+
+// printBlocks prints the blocks of some sections. Commands are not indented, so that pasted here-documents work.
+func (c *courseClient) printBlocks(blocks []course.Block, sections ...string) {
+	for _, b := range blocks {
+		switch {
+		case !slices.Contains(sections, b.Section):
+		case !b.Code:
+			c.printf("\n%s\n", text.WrapSoft(strings.ReplaceAll(b.Text, "**", ""), 80))
+		case b.Section == course.SectionGuest:
+			c.printf("\nIn the instance:\n\n%s\n", b.Text)
+		default:
+			c.printf("\nOn your computer:\n\n%s\n", b.Text)
+		}
+	}
+}
+
+func checkCourse(c *courseClient) error {
+	type result struct {
+		ID      string `json:"StepId"`
+		Passed  bool
+		Missing string `json:",omitempty"`
+	}
+	var results []result
+	var failure error
+	for _, s := range c.exercise.Steps {
+		r := result{ID: s.ID, Passed: s.CompletedAt != 0 && !c.oneStep}
+		if !r.Passed {
+			if err := c.call("CheckStep", map[string]any{"StepId": s.ID, "Answer": flagValue(c.cmd, "answer")}, &r); err != nil {
+				return err
+			}
+		}
+		if results = append(results, r); !r.Passed {
+			failure = fmt.Errorf("%s: %s", s.ID, printable(r.Missing))
+			break
+		}
+		if !wantsJSON(c.cmd) {
+			c.printf("%s: done\n", s.ID)
+		}
+	}
+	if wantsJSON(c.cmd) {
+		return errors.Join(printList(c.cmd, results), failure)
+	}
+	return failure
+}
+
+func showCourseHost(c *courseClient) error {
+	var all []*api.Panel
+	for _, s := range c.exercise.Steps {
+		var view api.GetHostViewResponse
+		if err := c.call("GetHostView", map[string]any{"StepId": s.ID}, &view); err != nil {
+			return err
+		}
+		if all = append(all, view.Panels...); wantsJSON(c.cmd) {
+			continue
+		}
+		c.printf("== %s\n", s.Title)
+		c.printBlocks(s.Blocks, course.SectionHost)
+		for _, p := range view.Panels {
+			c.printf("\n%s:\n", ptr.Val(p.Title))
+			for line := range strings.SplitSeq(ptr.Val(p.Output)+ptr.Val(p.Note), "\n") {
+				c.printf("  %s\n", printable(line))
+			}
+		}
+		c.printf("\n")
+	}
+	if wantsJSON(c.cmd) {
+		return printList(c.cmd, all)
+	}
+	return nil
+}
