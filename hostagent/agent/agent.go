@@ -101,6 +101,8 @@ type Config struct {
 	Guardian guardian.Folder
 	// DomainName is how the guardian knows an instance's process; not nil with Guardian.
 	DomainName func(instance string) string
+	// Processes finds running guests while the hypervisor does not answer. It may be nil, and needs DomainName.
+	Processes guardian.Processes
 
 	// Servers returns the addresses of servers that are known, in any order. Nil: there is
 	// one, which needs no address.
@@ -249,7 +251,7 @@ func New(cfg Config) (*Agent, error) {
 	}
 	a.exec = &boot.Executor{
 		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
-		Accel: cfg.Accel, VNC: true, MTU: cfg.MTU, HostRun: cfg.HostRun, Log: cfg.Log, Alone: cfg.Alone,
+		Accel: cfg.Accel, VNC: true, MTU: cfg.MTU, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Alone: cfg.Alone,
 		TapName: func(eni string) string { return plan.TapName(cfg.Prefix, eni) },
 	}
 	if cfg.Disk != nil {
@@ -318,6 +320,9 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.net.Run(ctx) })
 	wg.Go(func() { a.watchHost(ctx) })
 	wg.Go(func() { a.boots.Run(ctx) })
+	if !a.cfg.Alone { // thousands of simulated hosts may share one disk
+		wg.Go(func() { a.exec.SaveRunTimes(ctx) })
+	}
 	wg.Go(func() { a.volumes.Run(ctx) })
 	wg.Go(func() { a.snapshots.loop.Run(ctx) })
 	if a.loading.can() {
@@ -398,6 +403,7 @@ func (a *Agent) instances() iter.Seq[string] {
 		a.status.hypervisor(err, time.Now())
 		if err != nil {
 			a.cfg.Log.Warn("cannot list the resources on this host", "host_id", a.cfg.HostID, "err", err)
+			a.findProcesses(here)
 		}
 		for _, id := range here {
 			known[id] = true
@@ -406,6 +412,19 @@ func (a *Agent) instances() iter.Seq[string] {
 			if !yield(id) {
 				return
 			}
+		}
+	}
+}
+
+// findProcesses keeps the run times of guests current without the hypervisor.
+func (a *Agent) findProcesses(instances []string) {
+	if a.cfg.Processes == nil {
+		return
+	}
+	running, _ := a.cfg.Processes.Guests() // a guest that is missed is counted when the hypervisor is back
+	for _, id := range instances {
+		if len(running[a.cfg.DomainName(id)]) > 0 {
+			a.exec.SawProcess(id)
 		}
 	}
 }

@@ -56,9 +56,12 @@ type Executor struct {
 	// are looked up.
 	HostRun   func() string
 	GoingDown func(context.Context) bool
+	// Uptime is the time since the host started. If it is nil, run times are not measured.
+	Uptime func() time.Duration
 
-	held     held
-	starting starting
+	sightings sightings
+	held      held
+	starting  starting
 
 	mu   sync.Mutex
 	live map[string]*live
@@ -251,6 +254,9 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	}
 	if err := e.host(ctx, &o, want.GetEpoch()); err != nil {
 		return o, err
+	}
+	if r, g := o.Record, o.Guest; r != nil && r.Ended == nil && g != nil && g.Epoch == r.Epoch && g.State != hypervisor.Ended {
+		e.sight(r)
 	}
 	e.observeUSB(want, &o)
 	nics, taps := map[string]NIC{}, e.TapName

@@ -66,17 +66,21 @@ func goingDownIn(ctx context.Context, run string) bool {
 	return err == nil
 }
 
+func (e *Executor) hostRun() string {
+	if e.HostRun != nil {
+		return e.HostRun()
+	}
+	return thisRun()
+}
+
 // host adds what the host does, where that matters: to a boot that is to begin, or whose guest
 // has ended.
 func (e *Executor) host(ctx context.Context, o *Observed, epoch int64) error {
-	run, down := e.HostRun, e.GoingDown
-	if run == nil {
-		run = thisRun
-	}
+	down := e.GoingDown
 	if down == nil {
 		down = machine.goingDown
 	}
-	o.HostRun = run()
+	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
 	gone := g == nil || g.State == hypervisor.Ended
 	if gone && (r == nil || r.Epoch < epoch || r.Resuming && r.Ended == nil) {

@@ -84,6 +84,8 @@ type Record struct {
 	// Resuming is saved before the guest is resumed. A guest that ended without it
 	// never ran an instruction and may be started again; with it, never.
 	Resuming bool `json:"resuming,omitempty"`
+	// Stopwatch is saved with Resuming. It is zero for a guest that an older release started.
+	Stopwatch Stopwatch `json:"stopwatch,omitzero"`
 	// Resumed is saved once the guest was seen to run.
 	Resumed bool `json:"resumed,omitempty"`
 	// Guarded is saved once the guardian has the guest marked, before it is started.
@@ -127,6 +129,8 @@ type Record struct {
 	// Ended is saved before anything of the guest is cleared away.
 	Ended    *Ending   `json:"ended,omitempty"`
 	Released time.Time `json:"released,omitzero"`
+	// Ran is saved with Ended: how long the guest ran, or 0 if that is not known.
+	Ran time.Duration `json:"ran,omitempty"`
 
 	Timeline []Moment `json:"timeline,omitempty"`
 }
@@ -198,6 +202,7 @@ func (r *Record) status() *agentpb.BootStatus {
 	s := &agentpb.BootStatus{InstanceId: r.Instance, Epoch: r.Epoch, Phase: r.phase(), Guarded: r.Guarded, Stays: r.Stays, StaysMessage: r.StaysWhy, Impaired: r.impaired()}
 	if r.Ended != nil {
 		s.Cause, s.ReasonCode, s.ReasonMessage = r.Ended.Cause, r.Ended.Code, r.Ended.Message
+		s.RanNs = int64(r.Ran)
 	}
 	for _, m := range r.Timeline {
 		s.Steps = append(s.Steps, &agentpb.Step{Name: m.Name, AtUnixNano: m.At.UnixNano(), Detail: m.Detail})

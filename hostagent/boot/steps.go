@@ -290,7 +290,7 @@ func (t *task) resume(ctx context.Context, s Step) error {
 				return err
 			}
 		}
-		t.o.Record.Resuming = true
+		t.o.Record.Resuming, t.o.Record.Stopwatch = true, t.startStopwatch()
 		t.o.Record.RebootsDone = t.want.GetRebootCount()
 		if err := t.save(); err != nil {
 			return err
@@ -369,10 +369,17 @@ func (t *task) end(e Ending) error {
 			}
 		}
 	}
+	if t.o.Record.Ended == nil {
+		t.o.Record.Ran = t.runTime(t.o.Record)
+	}
 	t.o.Record.Ended = &e
 	t.o.Record.mark(StepStopped, e.At, e.Cause)
 	t.log().Info("boot ended", "instance_id", t.instance, "boot", t.o.Record.Epoch, "cause", e.Cause, "reason", e.Message)
-	return t.save()
+	if err := t.save(); err != nil {
+		return err
+	}
+	t.forgetSighting(t.instance)
+	return nil
 }
 
 func (t *task) discard() error {

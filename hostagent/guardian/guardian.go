@@ -85,7 +85,7 @@ func (g *Guardian) endAll() {
 	}
 	processes := g.Processes
 	if processes == nil {
-		processes = qemus{}
+		processes = QEMUs{}
 	}
 	running, err := processes.Guests()
 	if err != nil {
@@ -124,12 +124,12 @@ func (g *Guardian) endAll() {
 	}
 }
 
-// qemus are the guests of this machine.
-type qemus struct{}
+// QEMUs are the Processes of this machine.
+type QEMUs struct{}
 
 // Guests finds the QEMUs of this host by their domain. It does not ask libvirt, which may
 // be what has failed.
-func (qemus) Guests() (map[string][]int, error) {
+func (QEMUs) Guests() (map[string][]int, error) {
 	dirs, err := os.ReadDir("/proc")
 	if err != nil {
 		return nil, err
@@ -168,7 +168,7 @@ func domainOf(pid int) string {
 }
 
 // Kill implements Processes.
-func (qemus) Kill(pid int, domain string) (func() error, error) {
+func (QEMUs) Kill(pid int, domain string) (func() error, error) {
 	fd, err := unix.PidfdOpen(pid, 0)
 	if err != nil {
 		return nil, err

@@ -19,6 +19,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent"
 	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/guardian"
 	"github.com/micacloud/mica/hostagent/hostdev"
 	"github.com/micacloud/mica/hostagent/hostnet"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -192,8 +193,9 @@ func (h *agentProcess) configs(ctx context.Context, cfg *Config, log *slog.Logge
 	}
 	if base.Storage = cfg.StorageName; base.Storage != "" {
 		base.Guardian = guardianFolder(cfg.RunDir)
-		base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
 	}
+	base.DomainName = func(instance string) string { return libvirt.DomainName(cfg.NamePrefix, instance) }
+	base.Processes = guardian.QEMUs{}
 	if err := h.images.UseCeph(imagestore.Ceph{Pool: cfg.CephPool, Prefix: cfg.StorageName, User: cfg.CephUser, Config: cfg.CephConfig}); err != nil {
 		return nil, fmt.Errorf("ceph-pool: %w", err)
 	}
