@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/rbin"
 	"github.com/micacloud/mica/controlplane/services/route53"
 	"github.com/micacloud/mica/controlplane/services/s3"
+	"github.com/micacloud/mica/controlplane/services/savingsplans"
 	"github.com/micacloud/mica/controlplane/services/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/servicequotas"
 	"github.com/micacloud/mica/controlplane/services/sns"
@@ -65,6 +66,7 @@ func New(c Config) *kit.Env {
 		route53.With(c.Route53, regions, c.EC2.Quotas),
 		s3.With(regions, c.EC2.Quotas),
 		s3.Control,
+		savingsplans.New,
 		secretsmanager.With(c.EC2.Quotas),
 		servicequotas.With(c.EC2.Quotas),
 		sns.New,

@@ -88,6 +88,24 @@ func (s *sheet) assumedEnd(guest *resource, from time.Time) time.Time {
 	return earliest(s.now, downSince(s.r, guest.host), from.Add(unconfirmed))
 }
 
+// closedBefore reports whether all usage before a day is in the closed days.
+func (s *sheet) closedBefore(d time.Time) bool {
+	for mark := range store.UsageMarks.From(s.r, store.Key(s.account, "")) {
+		if mark.Account != s.account {
+			break
+		}
+		if mark.Through.Truncate(day).Before(d) {
+			return false
+		}
+	}
+	for open := range daysOf(s.r, store.OpenUsage, s.account, time.Time{}) {
+		if open.Day.Before(d) {
+			return false
+		}
+	}
+	return !s.through.Truncate(day).Before(d)
+}
+
 // preview collects what Close would add now.
 func (s *sheet) preview() {
 	resources := resourcesOf(s.r, s.account)

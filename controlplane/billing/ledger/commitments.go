@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -39,7 +40,7 @@ func applicationOrder(a, b *model.Commitment) int {
 
 func feeLine(c *model.Commitment, kind model.UsageKind) model.UsageLine {
 	o := &c.Offering
-	return model.UsageLine{Kind: kind, Type: o.InstanceType, Region: c.Region, Zone: o.Zone, Purchase: o.Purchase, Commitment: c.ID}
+	return model.UsageLine{Kind: kind, Type: o.InstanceType, Region: o.Region, Zone: o.Zone, Purchase: o.Purchase, Commitment: c.ID}
 }
 
 // cover spends hours of a commitment on a day's On-Demand usage, and returns the unused hours.
@@ -83,10 +84,21 @@ func Commit(tx *store.Tx, c *model.Commitment) error {
 	if err := Close(tx, c.Account, c.Start); err != nil {
 		return err
 	}
-	if err := store.Commitments.Put(tx, c); err != nil || c.UpfrontFee() == 0 {
-		return err
+	return errors.Join(store.Commitments.Put(tx, c), chargeUpfront(tx, c, 1))
+}
+
+// EndCommitment ends an active commitment now, and refunds the rest of its upfront fee.
+func EndCommitment(tx *store.Tx, c *model.Commitment) error {
+	ended := *c
+	ended.End = tx.Now()
+	return errors.Join(store.Commitments.Put(tx, &ended), chargeUpfront(tx, c, -c.End.Sub(ended.End).Hours()/c.Offering.Term.Hours()))
+}
+
+func chargeUpfront(tx *store.Tx, c *model.Commitment, share float64) error {
+	if c.UpfrontFee() == 0 {
+		return nil
 	}
 	fee := feeLine(c, model.UsageUpfront)
-	fee.Cost = c.UpfrontFee() * float64(c.Count)
-	return addTo(tx, store.UsageDays, &model.UsageDay{Account: c.Account, Day: c.Start.Truncate(day), Lines: []model.UsageLine{fee}})
+	fee.Cost = share * c.UpfrontFee() * float64(c.Count)
+	return addTo(tx, store.UsageDays, &model.UsageDay{Account: c.Account, Day: tx.Now().Truncate(day), Lines: []model.UsageLine{fee}})
 }

@@ -74,6 +74,9 @@ func Read(r store.Reader, account string, from, to, now time.Time) []*model.Usag
 		return out
 	}
 	s := newSheet(r, settings, account, now)
+	if s.closedBefore(to) {
+		return out
+	}
 	s.preview()
 	for _, d := range s.sorted() {
 		if d.Day.Before(from) || !d.Day.Before(to) {

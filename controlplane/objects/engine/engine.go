@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"strconv"
 	"strings"
 	"syscall"
 
@@ -73,7 +74,7 @@ func Main(in io.Reader, out io.Writer) error {
 }
 
 // newApp dispatches by the ticket instead of versitygw's router, so the operation that runs is the one that was authorized.
-func newApp(be backend.Backend, secret string) *fiber.App {
+func newApp(be store, secret string) *fiber.App {
 	app := fiber.New(fiber.Config{
 		StreamRequestBody: true, DisablePreParseMultipartForm: true, DisableDefaultContentType: true,
 		ReadBufferSize: 32 << 10, WriteBufferSize: 128 << 10,
@@ -134,7 +135,7 @@ func prepare(c fiber.Ctx, body *requestBody) (*objects.Ticket, error) {
 	return t, prepareBody(c, t, body)
 }
 
-func operations(be backend.Backend) map[string]controllers.Controller {
+func operations(be store) map[string]controllers.Controller {
 	c := controllers.New(be, auth.NewIAMServiceSingle(auth.Account{}), nil, nil, nil, false, true, "", maxParts)
 	onBucket := func(do func(ctx context.Context, bucket string) error) controllers.Controller {
 		return func(c fiber.Ctx) (*controllers.Response, error) {
@@ -158,6 +159,10 @@ func operations(be backend.Backend) map[string]controllers.Controller {
 			_, err := be.HeadBucket(ctx, &s3.HeadBucketInput{Bucket: &bucket})
 			return err
 		}),
+		"MeasureBucket": func(c fiber.Ctx) (*controllers.Response, error) {
+			size, err := be.usage(c.RequestCtx(), c.Params("bucket"))
+			return &controllers.Response{Headers: map[string]*string{"Mica-Bucket-Size": new(strconv.FormatInt(size, 10))}}, err
+		},
 		"PutBucketVersioning": onBucket(func(ctx context.Context, bucket string) error {
 			return be.PutBucketVersioning(ctx, bucket, types.BucketVersioningStatus(ticketOf(ctx).Versioning))
 		}),

@@ -35,6 +35,7 @@ const (
 	zone         = "eu-central-1a"
 	insightsPath = "nip-0123456789abcdef0"
 
+	planOffering   = "01234567-89ab-4def-8123-456789abcdef"
 	launchTemplate = "lt-0123456789abcdef0" // with two versions
 	ruleARN        = "arn:aws:events:" + region + ":" + account + ":rule/states"
 	trailARN       = "arn:aws:cloudtrail:" + region + ":" + account + ":trail/all"
@@ -183,6 +184,7 @@ func TestLaws(t *testing.T) {
 			"course":          {{"CheckStep", `{"StepId": "first-instance/launch"}`}},
 			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
 			"ebs":             {{"StartSnapshot", `{"VolumeSize": 1, "Tags": [{"Key": "team", "Value": "a"}]}`}},
+			"savingsplans":    {{"CreateSavingsPlan", `{"savingsPlanOfferingId": "` + planOffering + `", "commitment": "1", "tags": {"team": "a"}}`}},
 			"rbin":            {{"CreateRule", `{"ResourceType": "EBS_SNAPSHOT", "RetentionPeriod": {"RetentionPeriodValue": 1, "RetentionPeriodUnit": "DAYS"}, "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"dlm": {{"CreateLifecyclePolicy", `{"ExecutionRoleArn": "` + caretaker + `", "Description": "nightly", "State": "ENABLED", "Tags": {"team": "a"}, "PolicyDetails": {"ResourceTypes": ["VOLUME"],
 				"TargetTags": [{"Key": "a", "Value": "b"}], "Schedules": [{"CreateRule": {"Interval": 24, "IntervalUnit": "HOURS"}, "RetainRule": {"Count": 3}}]}}`}},
@@ -338,6 +340,9 @@ func furnish(t testing.TB, db store.DB, vcpus int) {
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
 		owned := model.Owned{Account: account, Region: region}
 		if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
+			return err
+		}
+		if err := store.Offerings.Put(tx, &model.Offering{ID: planOffering, Purchase: model.PurchaseSavingsPlan, Term: time.Hour}); err != nil {
 			return err
 		}
 		// A service that acts for the caller checks that the caller's key still exists.

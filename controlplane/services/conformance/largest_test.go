@@ -173,6 +173,7 @@ var few = map[string]string{
 	"CreateDhcpOptions":                         "four servers of a kind",
 	"CreatePlacementGroup":                      "seven partitions",
 	"CreateCapacityReservation":                 "its number is a number in one row",
+	"PurchaseReservedInstancesOffering":         "its number is a number in one row",
 	"ModifyCapacityReservation":                 "its number is a number in one row",
 	"StartNetworkInsightsAnalysis":              "it goes through no resource that is named",
 	"ModifyInstanceAttribute":                   "an interface is in five groups",

@@ -36,6 +36,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},
 		"route53":              {"CreateHostedZone", `{"Name": "` + long + `"}`, "InvalidInput"},
+		"savingsplans":         {"DescribeSavingsPlans", `{"maxResults": 0}`, "ValidationException"},
 		"servicequotas":        {"ListServices", `{"MaxResults": 101}`, "IllegalArgumentException"},
 		"secretsmanager":       {"ListSecrets", `{"MaxResults": 101}`, "InvalidParameterException"},
 		"tagging":              {"GetTagValues", `{"Key": "` + long + `"}`, "InvalidParameterException"},

@@ -35,6 +35,10 @@ func (a api) register(r *kit.Registry) {
 	wire.Handle(r, reads("GetTags"), a.getTags)
 	wire.Handle(r, reads("GetCostForecast"), a.getCostForecast)
 	wire.Handle(r, reads("GetUsageForecast"), a.getUsageForecast)
+	wire.Handle(r, reads("GetReservationCoverage"), a.getReservationCoverage)
+	wire.Handle(r, reads("GetReservationUtilization"), a.getReservationUtilization)
+	wire.Handle(r, reads("GetSavingsPlansCoverage"), a.getSavingsPlansCoverage)
+	wire.Handle(r, reads("GetSavingsPlansUtilization"), a.getSavingsPlansUtilization)
 	wire.Handle(r, reads("ListCostAllocationTags"), a.listAllocationTags)
 	wire.Handle(r, wire.Spec{Service: service, Name: "UpdateCostAllocationTagsStatus", Resource: "usage", Mutates: true},
 		a.updateAllocationTags)

@@ -12,7 +12,6 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -117,7 +116,7 @@ func (r *accessOf) named(resourceType string) {
 func (r *accessOf) withIDs(resourceType string, texts ...string) {
 	i := slices.IndexFunc(taggables, func(t resource.Taggable) bool { return t.ResourceType == resourceType })
 	for _, id := range texts {
-		if ids.Valid(taggables[i].Kind.Prefix, id) {
+		if taggables[i].Kind.Valid(id) {
 			r.existing(resourceType, id)
 		}
 	}

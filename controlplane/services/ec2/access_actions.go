@@ -175,11 +175,13 @@ var access = map[string]string{
 	"ExportClientVpnClientCertificateRevocationList": "client-vpn-endpoint",
 
 	// Placement.
-	"AllocateHosts":               "+dedicated-host",
-	"ReleaseHosts":                "dedicated-host",
-	"ModifyHosts":                 "dedicated-host",
-	"CreatePlacementGroup":        "+placement-group",
-	"DeletePlacementGroup":        "placement-group",
+	"AllocateHosts":                     "+dedicated-host",
+	"ReleaseHosts":                      "dedicated-host",
+	"ModifyHosts":                       "dedicated-host",
+	"CreatePlacementGroup":              "+placement-group",
+	"DeletePlacementGroup":              "placement-group",
+	"PurchaseReservedInstancesOffering": "",
+
 	"CreateCapacityReservation":   "+capacity-reservation",
 	"GetCapacityReservationUsage": "capacity-reservation",
 	"ModifyCapacityReservation":   "capacity-reservation",

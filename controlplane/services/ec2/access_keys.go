@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -120,6 +121,12 @@ var describers = map[string]describer{
 	"volume":                 (*accessOf).describeVolume,
 	"vpc-peering-connection": (*accessOf).describePeering,
 
+	"reserved-instances": ofOwn(store.Commitments, func(_ *accessOf, c *model.Commitment, k conditionKeys) {
+		k.set("AvailabilityZone", c.Offering.Zone)
+		k.set("InstanceType", c.Offering.InstanceType)
+		k.set("ReservedInstancesOfferingType", commitment.PaymentOption(&c.Offering))
+		k.set("Tenancy", resource.TenancyDefault)
+	}),
 	"elastic-ip": ofOwn(store.ElasticIPs, func(_ *accessOf, e *model.ElasticIP, k conditionKeys) {
 		k.set("Domain", "vpc")
 		k.set("PublicIpAddress", e.PublicIP.String())

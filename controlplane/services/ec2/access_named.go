@@ -20,7 +20,7 @@ import (
 func ResourceNamed(c *action.Call, name string) (wire.Resource, bool) {
 	id := name[strings.LastIndexByte(name, '/')+1:]
 	for _, t := range taggables {
-		if !ids.Valid(t.Kind.Prefix, id) {
+		if !t.Kind.Valid(id) {
 			continue
 		}
 		if tags, ok := t.Get(c, id); ok {

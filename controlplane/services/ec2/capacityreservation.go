@@ -156,7 +156,7 @@ func (a *API) addSlots(c *action.Call, row *model.CapacityReservation, n int) er
 }
 
 func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityReservationRequest) (*gen.ModifyCapacityReservationResult, error) {
-	row, err := activeReservation(c, in.CapacityReservationId)
+	row, err := changeableReservation(c, in.CapacityReservationId)
 	if err != nil {
 		return nil, err
 	}
@@ -203,8 +203,17 @@ func activeReservation(c *action.Call, id *string) (*model.CapacityReservation, 
 	return row, err
 }
 
+// changeableReservation returns an active reservation that the caller may modify or cancel.
+func changeableReservation(c *action.Call, id *string) (*model.CapacityReservation, error) {
+	row, err := activeReservation(c, id)
+	if err == nil && store.Commitments.Has(c, "reservation", row.ID) {
+		err = apierr.New("OperationNotPermitted", "The Capacity Reservation '%s' belongs to a Reserved Instance, and ends with it.", row.ID)
+	}
+	return row, err
+}
+
 func (a *API) cancelCapacityReservation(c *action.Call, in *gen.CancelCapacityReservationRequest) (*gen.CancelCapacityReservationResult, error) {
-	row, err := activeReservation(c, in.CapacityReservationId)
+	row, err := changeableReservation(c, in.CapacityReservationId)
 	if err != nil {
 		return nil, err
 	}

@@ -5,7 +5,9 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
+	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/testkit"
@@ -40,6 +42,10 @@ func TestEveryActionByCLI(t *testing.T) {
 	own := model.Owned{Account: me, Region: region}
 	balancer := &model.LoadBalancer{ID: own.ARNOf("elasticloadbalancing", "loadbalancer/net/offered/0123456789abcdef"), Owned: own, Type: model.BalancerNetwork}
 	c.update(func(tx *store.Tx) error { return store.LoadBalancers.Put(tx, balancer) })
+	offering := &model.Offering{
+		Purchase: model.PurchaseReserved, Region: region, InstanceType: "t3.micro", VCPUs: 2, MemoryMiB: 1024, Term: time.Hour, Discount: 50,
+	}
+	c.update(func(tx *store.Tx) error { return commitment.Offer(tx, offering) })
 	values := append(c.clientVPNValues(t), "balancer="+balancer.ID, "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
 	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", values...)
 	for i := range store.Instances.List(c.db.Stale()) {

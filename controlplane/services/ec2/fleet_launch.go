@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
@@ -178,11 +179,11 @@ func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, strategy 
 			return m.Option != o.number || m.Type != ptr.Or(o.InstanceType, m.Type)
 		}), spot)
 	case !spot:
-		return priceAt(1, l.instanceType.size()) / o.weight()
+		return l.instanceType.onDemand(price.Current(c)) / o.weight()
 	case strategy == "capacity-optimized":
-		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / priceAt(1, l.instanceType.size())
+		return a.spotPrice(c, l.zones[0], 1)
 	default:
-		return a.spotPrice(c, l.zones[0], l.instanceType.size()) / o.weight()
+		return a.spotPrice(c, l.zones[0], l.instanceType.onDemand(price.Current(c))) / o.weight()
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -49,7 +50,8 @@ func (x typeChooser) Matching(c *action.Call, launch *gen.RunInstancesRequest, q
 	}
 	types := x.api.deps.Types.including(c, q.AllowedInstanceTypes)
 	types = slices.DeleteFunc(types, func(t *InstanceType) bool { return !t.canRun(in, image) || !t.meets(q) || t.wastesDevices(q) })
-	slices.SortStableFunc(types, func(s, t *InstanceType) int { return cmp.Compare(priceAt(1, s.size()), priceAt(1, t.size())) })
+	prices := price.Current(c)
+	slices.SortStableFunc(types, func(s, t *InstanceType) int { return cmp.Compare(s.onDemand(prices), t.onDemand(prices)) })
 	names := make([]string, len(types))
 	for n, t := range types {
 		names[n] = t.Name

@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -104,11 +105,13 @@ func noteRefusal(tx *store.Tx, key string, e *apierr.Error) error {
 // reconcileZones keeps the reserve of each zone free, and its price up to date.
 func (a *API) reconcileZones(c *action.Call) error {
 	var errs []error
+	prices := price.Current(c)
 	for _, zone := range a.zonesOf(c.Region) {
 		room, reserve := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone), float64(a.deps.Placement.SpotReserve)
 		errs = append(errs, notePrice(c.Tx, zone, room.Price()))
 		for _, b := range room.Lent {
-			if r := store.SpotRequests.Get(c, store.Instances.Get(c, b.Instance).Spot.Request); !pays(r, a.spotPrice(c, zone, lifecycle.Size{VCPUs: b.VCPUs, MemoryMiB: b.MemoryMiB})) {
+			i := store.Instances.Get(c, b.Instance)
+			if !pays(store.SpotRequests.Get(c, i.Spot.Request), a.spotPrice(c, zone, prices.Instance(i.Type, b.VCPUs, b.MemoryMiB))) {
 				errs = append(errs, lifecycle.GiveNotice(c.Tx, b.Instance, lifecycle.SpotByPrice))
 			}
 		}

@@ -21,6 +21,7 @@ func (a *API) registerPlacement(r *wire.Registry[*action.Call]) {
 	a.registerDedicatedHosts(r)
 	a.registerPlacementGroups(r)
 	a.registerCapacityReservations(r)
+	a.registerReservedInstances(r)
 }
 
 func tenancy(p model.Placement) string  { return cmp.Or(p.Tenancy, resource.TenancyDefault) }

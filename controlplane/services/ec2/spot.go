@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -91,9 +92,10 @@ func (a *API) spareRoom(c *action.Call, r *model.SpotRequest, instanceType *Inst
 	if err := refuseDedicated(instanceType, "Spot Instances"); err != nil {
 		return nil, err
 	}
+	onDemand := instanceType.onDemand(price.Current(c))
 	out, lowest := map[string]int{}, math.Inf(1)
 	for _, zone := range zones {
-		price := a.spotPrice(c, zone, instanceType.size())
+		price := a.spotPrice(c, zone, onDemand)
 		lowest = min(lowest, price)
 		if n := lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Takes(a.deps.Placement, instanceType.size()); n >= least && pays(r, price) {
 			out[zone] = n

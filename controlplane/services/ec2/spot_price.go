@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -24,9 +25,9 @@ import (
 // A zone's price changes by at least priceStep, at most once in priceEvery. Its last keptPrices are kept.
 const priceStep, priceEvery, keptPrices = 0.05, 10 * time.Minute, 1000
 
-// priceAt is a share of what an hour costs on demand. Nobody is billed: the figures are near EC2's so that maximum prices made for there make sense.
-func priceAt(share float64, size lifecycle.Size) float64 {
-	return math.Round(1e6*share*(0.001*float64(size.VCPUs)+0.01*float64(size.MemoryMiB)/1024)) / 1e6
+// onDemand returns the type's On-Demand price for an hour.
+func (t *InstanceType) onDemand(prices price.List) float64 {
+	return prices.Instance(t.Name, t.VCPUs, t.MemoryMiB)
 }
 
 // prices returns a zone's history. It is written while the region has Spot requests; else the present use gives the last price.
@@ -38,9 +39,10 @@ func (a *API) prices(c *action.Call, zone string) []model.PricePoint {
 	return append(slices.Clip(history), model.PricePoint{At: c.Now().Truncate(priceEvery), Share: lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Price()})
 }
 
-func (a *API) spotPrice(c *action.Call, zone string, size lifecycle.Size) float64 {
+// spotPrice returns the current Spot price in a zone of an instance with the given On-Demand price.
+func (a *API) spotPrice(c *action.Call, zone string, onDemand float64) float64 {
 	history := a.prices(c, zone)
-	return priceAt(history[len(history)-1].Share, size)
+	return price.Spot(onDemand, history[len(history)-1].Share)
 }
 
 func notePrice(tx *store.Tx, zone string, share float64) error {
@@ -82,11 +84,12 @@ func (a *API) describeSpotPrices(c *action.Call, in *gen.DescribeSpotPriceHistor
 		return len(in.InstanceTypes) > 0 && !slices.Contains(in.InstanceTypes, t.Name)
 	})
 	slices.SortFunc(types, func(x, y *InstanceType) int { return cmp.Compare(x.Name, y.Name) })
+	list := price.Current(c)
 	all := func(yield func(*gen.SpotPrice) bool) {
 		for _, change := range slices.SortedFunc(maps.Keys(shares), func(x, y *gen.SpotPrice) int { return cmp.Compare(priceKey(x), priceKey(y)) }) {
 			for _, t := range types {
 				p := *change
-				if p.InstanceType, p.SpotPrice = &t.Name, new(fmt.Sprintf("%f", priceAt(shares[change], t.size()))); !yield(&p) {
+				if p.InstanceType, p.SpotPrice = &t.Name, new(fmt.Sprintf("%f", price.Spot(t.onDemand(list), shares[change]))); !yield(&p) {
 					return
 				}
 			}

@@ -80,6 +80,7 @@ var taggables = []resource.Taggable{
 	resource.VPCEndpoints.Taggable(),
 	resource.EndpointServices.Taggable(),
 	resource.Interfaces.Taggable(),
+	resource.ReservedInstances.Taggable(),
 	resource.RouteTables.Taggable(),
 	resource.SecurityGroups.Taggable(),
 	resource.SecurityRules.Taggable(),

@@ -45,7 +45,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		return kit.Service{
 			API: s3.Service, Register: a.register, Quotas: []quota.Quota{quotaBuckets, quotaStorage}, Policies: managedPolicies,
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: tagKey, ResourcePolicy: policyOf, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{a.expiryLoop()}, Findings: a.findings,
+			Loops: []reconcile.Loop{a.expiryLoop(), a.sizeLoop()}, Findings: a.findings,
 		}
 	}
 }

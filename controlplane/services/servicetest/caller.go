@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/controlplane/billing/ledger"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -96,7 +97,7 @@ func Tags(n int) string {
 // Update changes the state directly, for what no action can do.
 func (c *Caller) Update(change func(*store.Tx) error) {
 	c.t.Helper()
-	if err := c.DB.Update(c.t.Context(), store.Meta{}, change); err != nil {
+	if err := ledger.Wrap(c.DB).Update(c.t.Context(), store.Meta{}, change); err != nil {
 		c.t.Fatal(err)
 	}
 }
@@ -158,7 +159,7 @@ func (c *Caller) run(request string) (out wire.Output, err error) {
 		return err
 	}
 	if a.Mutates {
-		err = c.DB.Update(c.t.Context(), store.Meta{}, handle)
+		err = ledger.Wrap(c.DB).Update(c.t.Context(), store.Meta{}, handle)
 	} else {
 		err = handle(c.DB.Stale().ReadOnly())
 	}

@@ -257,9 +257,7 @@ func (v *GetReservationCoverageRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.NextPageToken = d.Text(k)
 			d.Length(k, v.NextPageToken, 0, 8192)
 		case "SortBy":
-			if e := new(SortDefinition); d.Given(e, k) {
-				v.SortBy = e
-			}
+			d.Refuse(k, "false", "0")
 		case "MaxResults":
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 9223372036854775807)
@@ -293,9 +291,7 @@ func (v *GetReservationUtilizationRequest) DecodeQuery(d *query.Decoder, n *quer
 				v.Filter = e
 			}
 		case "SortBy":
-			if e := new(SortDefinition); d.Given(e, k) {
-				v.SortBy = e
-			}
+			d.Refuse(k, "false", "0")
 		case "NextPageToken":
 			v.NextPageToken = d.Text(k)
 			d.Length(k, v.NextPageToken, 0, 8192)
@@ -345,9 +341,7 @@ func (v *GetSavingsPlansCoverageRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.MaxResults = d.Int(k, 32)
 			d.InRange(k, v.MaxResults, 1, 9223372036854775807)
 		case "SortBy":
-			if e := new(SortDefinition); d.Given(e, k) {
-				v.SortBy = e
-			}
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}
@@ -371,9 +365,7 @@ func (v *GetSavingsPlansUtilizationRequest) DecodeQuery(d *query.Decoder, n *que
 				v.Filter = e
 			}
 		case "SortBy":
-			if e := new(SortDefinition); d.Given(e, k) {
-				v.SortBy = e
-			}
+			d.Refuse(k, "false", "0")
 		default:
 			d.Unknown(k)
 		}

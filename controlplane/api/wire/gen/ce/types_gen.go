@@ -150,7 +150,6 @@ type GetReservationCoverageRequest struct {
 	Filter        *Expression
 	Metrics       []string
 	NextPageToken *string
-	SortBy        *SortDefinition
 	MaxResults    *int64
 }
 
@@ -167,7 +166,6 @@ type GetReservationUtilizationRequest struct {
 	GroupBy       []*GroupDefinition
 	Granularity   *string
 	Filter        *Expression
-	SortBy        *SortDefinition
 	NextPageToken *string
 	MaxResults    *int64
 }
@@ -188,7 +186,6 @@ type GetSavingsPlansCoverageRequest struct {
 	Metrics     []string
 	NextToken   *string
 	MaxResults  *int64
-	SortBy      *SortDefinition
 }
 
 // GetSavingsPlansCoverageResponse is the structure of that name in the model.
@@ -202,7 +199,6 @@ type GetSavingsPlansUtilizationRequest struct {
 	TimePeriod  *DateInterval
 	Granularity *string
 	Filter      *Expression
-	SortBy      *SortDefinition
 }
 
 // GetSavingsPlansUtilizationResponse is the structure of that name in the model.

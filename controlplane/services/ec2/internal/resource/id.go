@@ -1,6 +1,7 @@
 package resource
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -67,11 +68,27 @@ var (
 	NATAddressKind    = IDKind{ids.Address, "InvalidElasticIpID.Malformed", "InvalidAllocationID.NotFound", "allocation ID", false}
 )
 
+// Reserved Instances and their offerings have UUIDs without a prefix.
+var (
+	ReservedKind         = IDKind{"", "InvalidReservedInstancesId", "InvalidReservedInstancesId", "Reserved Instances ID", false}
+	ReservedOfferingKind = IDKind{"", "InvalidReservedInstancesOfferingId", "InvalidReservedInstancesOfferingId", "offering ID", false}
+)
+
+var uuid = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+
+// Valid reports whether an id is well formed.
+func (k IDKind) Valid(id string) bool {
+	if k.Prefix == "" {
+		return uuid.MatchString(id)
+	}
+	return ids.Valid(k.Prefix, id)
+}
+
 // Check returns an error for the first id that is malformed.
 func (k IDKind) Check(wanted ...string) error {
 	for _, id := range wanted {
 		switch {
-		case ids.Valid(k.Prefix, id):
+		case k.Valid(id):
 		case k.MalformedCode == k.NotFoundCode, k.ByPrefix && strings.HasPrefix(id, k.Prefix+"-"):
 			return k.NotFound(id)
 		default:

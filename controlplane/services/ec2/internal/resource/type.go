@@ -37,6 +37,7 @@ var (
 	Peerings             = NewType("vpc-peering-connection", PeeringKind, store.Peerings)
 	PlacementGroups      = NewType("placement-group", PlacementGroupKind, store.PlacementGroups)
 	PrefixLists          = NewType("prefix-list", PrefixListKind, store.PrefixLists)
+	ReservedInstances    = NewType("reserved-instances", ReservedKind, store.Commitments) // Savings Plans are in no region
 	RootTasks            = NewType("replace-root-volume-task", RootTaskKind, store.RootTasks)
 	RouteTables          = NewType("route-table", RouteTableKind, store.RouteTables)
 	SecurityGroups       = NewType("security-group", SecurityGroupKind, store.SecurityGroups)

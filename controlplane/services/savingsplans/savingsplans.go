@@ -1,0 +1,105 @@
+// Package savingsplans has Savings Plans: commitments to spend an amount each hour, in return for the discount of one of
+// the operator's offerings. Plans belong to an account, not to a region.
+package savingsplans
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	sp "github.com/micacloud/mica/controlplane/api/wire/gen/savingsplans"
+	"github.com/micacloud/mica/controlplane/billing/commitment"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
+)
+
+const service = "savingsplans"
+
+// New returns the service.
+func New(*kit.Env) kit.Service {
+	return kit.Service{API: sp.Service, Register: register, Tags: taggable.Of, TagIndex: tagIndex}
+}
+
+func register(r *kit.Registry) {
+	spec := func(name string, mutates bool) wire.Spec {
+		return wire.Spec{Service: service, Name: name, Mutates: mutates, Resource: "savingsplan"}
+	}
+	wire.Handle(r, spec("DescribeSavingsPlansOfferings", false), describeOfferings)
+	wire.Handle(r, spec("CreateSavingsPlan", true), createPlan)
+	wire.Handle(r, spec("DescribeSavingsPlans", false), describePlans)
+	wire.Handle(r, spec("TagResource", true), func(c *action.Call, in *sp.TagResourceRequest) (*sp.TagResourceResponse, error) {
+		return &sp.TagResourceResponse{}, taggable.Change(c, *in.ResourceArn, in)
+	})
+	wire.Handle(r, spec("UntagResource", true), func(c *action.Call, in *sp.UntagResourceRequest) (*sp.UntagResourceResponse, error) {
+		return &sp.UntagResourceResponse{}, taggable.Change(c, *in.ResourceArn, in)
+	})
+	wire.Handle(r, spec("ListTagsForResource", false), listTags)
+	r.ResourcesOf(service, resources)
+}
+
+func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
+	switch in := in.(type) {
+	case *sp.DescribeSavingsPlansOfferingsRequest:
+		return []wire.Resource{{ARN: "*"}}
+	case *sp.CreateSavingsPlanRequest:
+		if len(in.Tags) > 0 {
+			return []wire.Resource{{ARN: "*"}, {ARN: planARN(c, "*"), Action: "savingsplans:TagResource"}}
+		}
+		return []wire.Resource{{ARN: "*"}}
+	case *sp.DescribeSavingsPlansRequest:
+		named := slices.Concat(in.SavingsPlanArns, kit.Map(in.SavingsPlanIds, func(id string) string { return planARN(c, id) }))
+		if len(named) == 0 {
+			named = []string{planARN(c, "*")}
+		}
+		return kit.Map(named, func(plan string) wire.Resource { return wire.Resource{ARN: plan} })
+	}
+	return []wire.Resource{{ARN: kit.Member(in, "ResourceArn")}}
+}
+
+func planARN(c *action.Call, id string) string {
+	return arn.Of(service, "", c.Account, "savingsplan/"+id)
+}
+
+func invalid(format string, args ...any) error {
+	return apierr.New("ValidationException", format, args...)
+}
+
+func notFound(what, id string) error {
+	return apierr.WithStatus(http.StatusNotFound, "ResourceNotFoundException", "The %s '%s' does not exist.", what, apierr.Clip(id))
+}
+
+var taggable = kit.Taggable[model.Commitment]{
+	Rule: kit.TagRule{Invalid: "ValidationException", TooMany: "ServiceQuotaExceededException"}, Table: store.Commitments,
+	Tags: func(row *model.Commitment) *model.Tags { return &row.Tags },
+	Find: func(c *action.Call, reference string) (*model.Commitment, error) {
+		id, ok := strings.CutPrefix(reference, planARN(c, ""))
+		if row := store.Commitments.Get(c, id); ok && row != nil && row.OwnedBy(c.Account, "") {
+			return row, nil
+		}
+		return nil, notFound("Savings Plan", reference)
+	},
+}
+
+func listTags(c *action.Call, in *sp.ListTagsForResourceRequest) (*sp.ListTagsForResourceResponse, error) {
+	tags, err := taggable.Get(c, *in.ResourceArn)
+	return &sp.ListTagsForResourceResponse{Tags: tags.Clone()}, err
+}
+
+var tagIndex = kit.TagIndex{
+	List: func(c *action.Call, all kit.Tagged) {
+		for row := range commitment.Of(c, c.Account, model.PurchaseSavingsPlan) {
+			all[planARN(c, row.ID)] = row.Tags
+		}
+	},
+	Tag: func(t kit.TagTarget, tags model.Tags) error {
+		return t.Run("savingsplans:TagResource", &sp.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
+	},
+	Untag: func(t kit.TagTarget, keys []string) error {
+		return t.Run("savingsplans:UntagResource", &sp.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
+	},
+}
