@@ -59,6 +59,8 @@ type cluster struct {
 	witness *witness
 	states  *states
 
+	timekeeper *timekeeper
+
 	garbled [3]atomic.Int64 // updates that were lost, came twice, or late
 
 	mu     sync.Mutex
@@ -90,6 +92,7 @@ func newCluster(t testing.TB, seed uint64, z size) *cluster {
 		})
 	}
 	c.form()
+	c.timekeeper = startTimekeeper(c)
 	for _, h := range c.hosts {
 		h.powerOn()
 	}
@@ -158,6 +161,7 @@ func tempDir(t testing.TB) string {
 
 // close ends everything, so that the bubble can.
 func (c *cluster) close() {
+	c.timekeeper.stop()
 	for _, h := range c.hosts {
 		h.powerOff()
 	}

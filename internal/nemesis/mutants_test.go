@@ -31,6 +31,8 @@ var mutants = []mutant{
 	{"a report is taken for the present epoch", "controlplane/compute/lifecycle/report.go",
 		"b := store.Boots.Get(tx, model.BootID(st.Instance, st.Epoch))\n\ti := store.Instances.Get(tx, st.Instance)",
 		"i := store.Instances.Get(tx, st.Instance)\n\tvar b *model.Boot\n\tif i != nil {\n\t\tb = Boot(tx, i)\n\t}"},
+	{"the ledger uses only the servers' clocks", "controlplane/compute/lifecycle/report.go",
+		"t.Measured == 0 && st.Ran > 0 &&", "false && st.Ran > 0 &&"},
 	{"a client token is not looked up", "controlplane/api/server/token.go",
 		"if first != nil && ", "if false && first != nil && "},
 	{"answered before it is committed", "controlplane/state/consensus/pipeline.go",

@@ -129,6 +129,7 @@ func play(t *testing.T, text string) {
 	s.n.counter.finish()
 	s.c.settle(s.w)
 	s.w.h.check(s.c)
+	s.c.checkLedger()
 	t.Logf("%v simulated; %d calls, %d versions, %d change sets refused", time.Since(s.c.began).Round(time.Millisecond), len(s.w.h.ops), s.c.states.seen.Load(), s.c.refusals())
 	s.k.http.CloseIdleConnections()
 	s.c.close()

@@ -84,6 +84,7 @@ func oneSeed(t *testing.T, seed uint64) {
 	n.counter.finish()
 	c.settle(w)
 	w.h.check(c)
+	c.checkLedger()
 	t.Logf("seed %d: %v; %d calls, %d versions, %d refused, updates lost %d, twice %d, late %d, guests with devices %t, %v simulated; %v", seed, w.h.count, len(w.h.ops), c.states.seen.Load(), c.refusals(),
 		c.garbled[0].Load(), c.garbled[1].Load(), c.garbled[2].Load(), c.witness.sawDevice.Load(), time.Since(c.began).Round(time.Second), n)
 }
