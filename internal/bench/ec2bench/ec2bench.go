@@ -95,6 +95,9 @@ func (c *Cloud) first() (*template, error) {
 	var id string
 	owned := model.Owned{Account: account, Region: region}
 	err := c.update(func(tx *store.Tx) error {
+		if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
+			return err
+		}
 		if err := ec2.EnsureAccountNetwork(tx, account, region, []string{zone}); err != nil {
 			return err
 		}
