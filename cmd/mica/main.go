@@ -58,6 +58,7 @@ func root() *cobra.Command {
 	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), vpnCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(passwordCommand(), execCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
+	c.AddCommand(priceCommand(), offeringCommand())
 	c.AddCommand(cdCommand(), hardwareCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), objectsCommand(), instanceCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
 	refuseUnknown(c)

@@ -142,6 +142,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/accounts/{account}/key", answer(a.replaceKey))
 	handle("DELETE /v1/keys/{key}", answer(a.removeKey))
 	a.registerHosts(handle)
+	a.registerPrices(handle)
 	a.registerDevices(handle)
 	a.registerQuotas(handle)
 	a.registerLANs(handle)

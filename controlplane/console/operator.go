@@ -62,6 +62,7 @@ var operatorRoutes = []string{
 	"GET cpu-models", "PUT cpu-models", "GET rebalancing", "PUT rebalancing", "GET rebalancing/plan",
 	"GET usage", "GET budgets", "PUT accounts/*/budget", "DELETE accounts/*/budget",
 	"GET course",
+	"GET prices", "PUT prices", "GET offerings", "POST offerings", "POST offerings/*/remove", "GET commitments", "POST commitments/*/end",
 	"GET encryption", "PUT encryption",
 	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "POST instances/*/migrate",
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",

@@ -38,6 +38,7 @@ func TestEveryServiceByCLI(t *testing.T) {
 	}
 	checksum := sha256.Sum256(block)
 
+	m.CLI("offering", "add", "--discount", "25", "--upfront", "50", "--term", "10h")
 	site := issuer(t)
 	browser := site.Client()
 	browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }

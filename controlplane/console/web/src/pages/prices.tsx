@@ -1,0 +1,46 @@
+/** The operator's prices and offerings, and what accounts have bought. */
+import type { VNode } from "preact";
+import { done, json } from "../data/api.ts";
+import { useCloud } from "../data/cloud.ts";
+import { currencyForm, offeringForm, priceForm, setPrice, type Price } from "../forms/prices.ts";
+import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { priceWords } from "../words/prices.ts";
+
+const { prices: w, offerings: o, purchases: p } = priceWords;
+
+interface Offering { readonly id: string; readonly description: string }
+interface Purchase { readonly id: string; readonly account_name: string; readonly offering: Offering; readonly count: number; readonly state: string; readonly end: string }
+
+const post = (path: string, command: string) => async (): Promise<void> => {
+  await json(`operator/${path}`, "POST");
+  done({ command });
+};
+
+async function priceRows(): Promise<Thing[]> {
+  const { currency, prices } = await json<{ currency: string; prices: Price[] }>("operator/prices");
+  return prices.map((x) => ({
+    id: x.name, cells: [x.name, `${x.price} ${currency}`, x.unit],
+    deeds: [formDeed(w.edit, () => priceForm(x)), ...(x.default ? [] : [{ name: w.reset, run: () => setPrice(x.name, null) }])],
+  }));
+}
+
+const offeringRows = async (): Promise<Thing[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
+  id, cells: [description], deeds: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
+}));
+
+const purchaseRows = async (): Promise<Thing[]> => (await json<Purchase[]>("operator/commitments")).map((x) => ({
+  id: x.id, cells: [x.account_name, x.offering.description, String(x.count), x.state, x.end.slice(0, 10)],
+  deeds: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
+}));
+
+export function Prices(): VNode {
+  if (useCloud().session?.operator !== true) return <p class="why">{w.operatorOnly}</p>;
+  return (
+    <>
+      <List global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per]]} load={priceRows} />
+      <p class="why">{w.about}</p>
+      <List global polled title={o.title} none={o.none} create={[offeringForm]} columns={[[o.offering]]} load={offeringRows} />
+      <List global polled title={p.all} none={p.none} columns={[[p.account], [o.offering], [p.count, "num p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
+    </>
+  );
+}
