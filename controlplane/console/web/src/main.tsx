@@ -34,6 +34,8 @@ function Page(): VNode {
   if (place === "hosts") return <Later key={place} load={async () => (await import("./pages/hosts.tsx")).Hosts} with={{}} />;
   if (place === "backups") return <Later key={place} load={async () => (await import("./pages/backups.tsx")).Backups} with={{ id }} />;
   if (place === "accounts") return <Later key={place} load={async () => (await import("./pages/accounts.tsx")).Accounts} with={{}} />;
+  if (place === "costs" && id === "prices") return <Later key={id} load={async () => (await import("./pages/prices.tsx")).Prices} with={{}} />;
+  if (place === "costs" && id === "commitments") return <Later key={id} load={async () => (await import("./pages/commitments.tsx")).Commitments} with={{}} />;
   if (place === "costs" && id === "budgets") return <Later key={id} load={async () => (await import("./pages/budgets.tsx")).Budgets} with={{}} />;
   if (place === "costs") return <Later key={place} load={async () => (await import("./pages/costs.tsx")).Costs} with={{}} />;
   if (place === "find") return <Later key={place} load={async () => (await import("./pages/find.tsx")).Find} with={{}} />;

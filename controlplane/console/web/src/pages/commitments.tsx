@@ -4,6 +4,7 @@ import { monthlyUse, offerings, purchases } from "../data/commitments.ts";
 import { buyForm } from "../forms/prices.ts";
 import { List, formDeed, type Thing } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
+import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p, use: u } = priceWords;
 
@@ -22,9 +23,9 @@ const offeringRows = async (region: string): Promise<Thing[]> => (await offering
 }));
 
 export const Commitments = (): VNode => (
-  <>
+  <CostsFrame command="aws ec2 describe-reserved-instances">
     <List global title={u.title} none={p.none} columns={[[o.kind], [u.coverage, "num"], [u.utilization, "num"], [u.savings, "num p2"]]} load={summaryRows} />
     <List polled title={p.title} none={p.none} columns={[[o.offering], [p.count, "num"], [w.price, "p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
     <List title={o.title} none={o.none} columns={[[o.offering], [w.price, "p2"]]} load={offeringRows} />
-  </>
+  </CostsFrame>
 );

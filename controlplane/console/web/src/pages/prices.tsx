@@ -5,6 +5,7 @@ import { useCloud } from "../data/cloud.ts";
 import { currencyForm, offeringForm, priceForm, setPrice, type Price } from "../forms/prices.ts";
 import { List, formDeed, type Thing } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
+import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p } = priceWords;
 
@@ -34,13 +35,13 @@ const purchaseRows = async (): Promise<Thing[]> => (await json<Purchase[]>("oper
 }));
 
 export function Prices(): VNode {
-  if (useCloud().session?.operator !== true) return <p class="why">{w.operatorOnly}</p>;
+  if (useCloud().session?.operator !== true) return <CostsFrame command="mica price ls"><p class="why">{w.operatorOnly}</p></CostsFrame>;
   return (
-    <>
+    <CostsFrame command="mica price ls">
       <List global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per]]} load={priceRows} />
       <p class="why">{w.about}</p>
       <List global polled title={o.title} none={o.none} create={[offeringForm]} columns={[[o.offering]]} load={offeringRows} />
       <List global polled title={p.all} none={p.none} columns={[[p.account], [o.offering], [p.count, "num p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
-    </>
+    </CostsFrame>
   );
 }
