@@ -243,7 +243,7 @@ func TestTheLabsPageHasItsCommands(t *testing.T) {
 func TestDocumentedQuotas(t *testing.T) {
 	_, text := userDocs(t)
 	for name, limit := range ec2.QuotaNames() {
-		if want := fmt.Sprintf("| `%s` | %d |", name, limit); !strings.Contains(text["docs/reference/quotas.md"], want) {
+		if want := fmt.Sprintf("| `%s` | %s |", name, limitText(limit)); !strings.Contains(text["docs/reference/quotas.md"], want) {
 			t.Errorf("docs/reference/quotas.md lacks %s", want)
 		}
 	}

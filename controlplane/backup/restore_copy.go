@@ -99,6 +99,8 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 	err = edit(tx, store.Instances, out.Instance, func(i *model.Instance) {
 		i.Tags, i.KeyName, i.PublicKey = copyTags(old.Tags, old.ID), old.KeyName, old.PublicKey
 		delete(i.Tags, model.TagDevices)
+		delete(i.Tags, model.TagExpiresAt) // it may have passed, and would end the copy at once
+		delete(i.Tags, model.TagExpiryAction)
 	})
 	if names := old.Tags[model.TagDevices]; names != "" {
 		out.Notes = append(out.Notes, "the copy does not have the original's devices: "+names)

@@ -54,7 +54,7 @@ func New(c Config) *kit.Env {
 		costexplorer.New,
 		course.New,
 		dlm.New,
-		ebsdirect.New,
+		ebsdirect.With(c.EC2.Quotas),
 		ec2.With(c.EC2),
 		elbv2.With(c.EC2.Regions, c.EC2.PublicPool),
 		eventbridge.New,

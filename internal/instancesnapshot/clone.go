@@ -17,6 +17,9 @@ const tagLoginUser = "mica:login-user"
 // tagDevices names the host devices that belong to an instance.
 const tagDevices = "mica:devices"
 
+// tagExpiresAt is the time at which an instance is stopped or terminated.
+const tagExpiresAt = "mica:expires-at"
+
 // Clone is the plan for a new instance that is a copy of another.
 type Clone struct {
 	name     string
@@ -100,7 +103,8 @@ func (c Client) readSettings(ctx context.Context, p *Clone) (err error) {
 	}
 	p.tags = p.source.Tags.copyable()
 	p.tags["Name"] = p.name
-	delete(p.tags, tagDevices) // the source keeps its devices
+	delete(p.tags, tagDevices)   // the source keeps its devices
+	delete(p.tags, tagExpiresAt) // it may have passed
 	if len(images) > 0 && images[0].Tags.get(tagLoginUser) != "" {
 		p.tags[tagLoginUser] = cmp.Or(p.tags[tagLoginUser], images[0].Tags.get(tagLoginUser))
 	}

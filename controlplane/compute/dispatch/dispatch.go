@@ -49,8 +49,8 @@ type Server struct {
 	Role func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
 	// SentKeys returns the SSH keys that were sent to an instance's guest. Nil: there are none.
 	SentKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
-	// SnapshotQuota returns how many snapshots an account may have in a region. Nil: there is no limit.
-	SnapshotQuota func(store.Reader, model.Owned) int
+	// SnapshotQuota limits imports. Nil: there is no limit.
+	SnapshotQuota lifecycle.SnapshotQuota
 	// Keys seal the keys of encrypted volumes. Nil: there are none.
 	Keys *seal.Keyring
 	// Metrics keeps what hosts measure. Nil: nothing does.

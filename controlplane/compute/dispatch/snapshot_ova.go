@@ -13,10 +13,10 @@ func fromAppliance(a *agentpb.Appliance) model.Appliance {
 	}
 }
 
-// reportSnapshot records a snapshot's status. Only this status tells how many snapshots the import of an OVA needs.
+// reportSnapshot records a snapshot's status. Only this status tells the size of an imported disk, and the disks of an OVA.
 func (s *Server) reportSnapshot(tx *store.Tx, host string, r lifecycle.SnapshotReport) error {
 	if s.SnapshotQuota != nil {
-		if err := lifecycle.CheckOVAQuota(tx, host, r, s.SnapshotQuota); err != nil {
+		if err := lifecycle.CheckImportQuota(tx, host, r, s.SnapshotQuota); err != nil {
 			return err
 		}
 	}

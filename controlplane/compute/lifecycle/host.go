@@ -217,7 +217,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	case v.From == host:
 		next.Leftovers = append(slices.Clone(v.Leftovers), v.Host)
 	}
-	lost := freeVolume(&next)
+	lost := freeVolume(tx, &next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
 	lost.Fault, lost.Restore = "the volume's host was lost, together with the data written there", ""
 	return store.Volumes.Put(tx, lost)

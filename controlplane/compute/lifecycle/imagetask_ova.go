@@ -2,8 +2,6 @@ package lifecycle
 
 import (
 	"crypto/rand"
-	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -21,31 +19,6 @@ func DataDevice(root string, position int) string {
 		letter++
 	}
 	return "/dev/sd" + string(letter)
-}
-
-// CheckOVAQuota fails an import task if a host reports more disks in its OVA than the account's quota of snapshots has room
-// for. Call it before ReportSnapshot in the same transaction, because that report may create the other disks' snapshots.
-func CheckOVAQuota(tx *store.Tx, host string, r SnapshotReport, quota func(store.Reader, model.Owned) int) error {
-	s := store.Snapshots.Get(tx, r.ID)
-	if s == nil || s.Host != host || s.State != model.SnapshotPending || !s.Import.OVA.All {
-		return nil
-	}
-	disks, limit := min(max(s.Import.Appliance.Disks, r.Appliance.Disks), maxOVADisks), quota(tx, s.Owned)
-	if disks <= 1 || store.Snapshots.Count(tx, "owner", store.Key(s.Account, s.Region))+disks-1 <= limit {
-		return nil
-	}
-	message := fmt.Sprintf("ClientError: SnapshotLimitExceeded: the OVA's %d disks would exceed the account's quota of %d snapshots. "+
-		"Delete snapshots or request a higher quota, and import it again.", disks, limit)
-	for _, t := range slices.Collect(store.ImageTasks.By(tx, "snapshot", s.ID)) {
-		next := *t
-		if err := endTask(tx, &next, model.TaskFailed, message); err != nil {
-			return err
-		}
-		if err := dropImported(tx, &next); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // continueImport is called when all snapshots of a task are complete. If the root disk came from an OVA with more disks,

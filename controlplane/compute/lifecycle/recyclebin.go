@@ -54,7 +54,7 @@ func discardVolume(tx *store.Tx, v *model.Volume) error {
 	}
 	next := *v
 	if v.Instance != "" {
-		next = *freeVolume(v)
+		next = *freeVolume(tx, v)
 	}
 	next.Bin = kept
 	return store.Volumes.Put(tx, &next)

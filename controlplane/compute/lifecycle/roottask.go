@@ -39,7 +39,7 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeInUse, i.ID, from.Device, from.DeleteOnTermination
 	next.Attachment, next.Attached, next.Fault = ids.New(ids.VolumeAttach), tx.Now(), ""
 	root.RootVolume = to.ID
-	return true, errorsOf(store.Volumes.Put(tx, freeVolume(from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
+	return true, errorsOf(store.Volumes.Put(tx, freeVolume(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
 }
 
 // rootBetween does what a task calls for between two boots of its instance.

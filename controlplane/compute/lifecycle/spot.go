@@ -3,7 +3,6 @@ package lifecycle
 import (
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
@@ -125,12 +124,7 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 	if i.Spot.Action == "stop" {
 		to, why = model.WantStopped, model.ReasonFor("Server.SpotInstanceShutdown", "Spot instance shutdown")
 	}
-	if err := want(tx, i, to, false); err != nil {
-		return err
-	}
-	next := *store.Instances.Get(tx, i.ID)
-	next.Reason, next.Transition = why, strings.Replace(next.Transition, "User", "Service", 1)
-	return store.Instances.Put(tx, &next)
+	return EndBecause(tx, i, to, why)
 }
 
 // PlaceOverSpot places boots on demand that found too little room, as if no Spot guest ran. It takes the room that is free first.

@@ -168,7 +168,7 @@ func dropVolumes(tx *store.Tx, i *model.Instance) error {
 		if v.DeleteOnTermination {
 			err = discardVolume(tx, v)
 		} else {
-			err = store.Volumes.Put(tx, freeVolume(v))
+			err = store.Volumes.Put(tx, freeVolume(tx, v))
 		}
 		if err != nil {
 			return err

@@ -93,14 +93,15 @@ func volumeDetached(tx *store.Tx, v *model.Volume) error {
 			return err
 		}
 	}
-	next := freeVolume(v)
+	next := freeVolume(tx, v)
 	changeDone(next, tx.Now())
 	return store.Volumes.Put(tx, next)
 }
 
 // freeVolume is a volume without its attachment.
-func freeVolume(v *model.Volume) *model.Volume {
+func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
+	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
 	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots tell no more
 	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false

@@ -22,11 +22,16 @@ const blockSize = 512 << 10
 // blocksPerGiB is how many of them a GiB of a volume has.
 const blocksPerGiB = 1 << 30 / blockSize
 
-type api struct{ env *kit.Env }
+type api struct {
+	env    *kit.Env
+	quotas map[string]int
+}
 
-// New returns the service.
-func New(env *kit.Env) kit.Service {
-	return kit.Service{API: ebs.Service, Register: (&api{env}).register}
+// With returns the constructor of the service. quotas has the limits that the operator set for all accounts.
+func With(quotas map[string]int) func(*kit.Env) kit.Service {
+	return func(env *kit.Env) kit.Service {
+		return kit.Service{API: ebs.Service, Register: (&api{env, quotas}).register}
+	}
 }
 
 func (a *api) register(r *kit.Registry) {

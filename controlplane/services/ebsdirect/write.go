@@ -53,6 +53,9 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		return nil, apierr.New("ConcurrentLimitExceededException",
 			"The account already has %d snapshots waiting for blocks, the maximum allowed. Complete or delete some of them.", open)
 	}
+	if refusal, ok := errors.AsType[*apierr.Error](ec2.CheckSnapshotQuota(c, a.quotas, s.SizeGiB)); ok {
+		return nil, apierr.WithStatus(http.StatusPaymentRequired, "ServiceQuotaExceededException", "%s", refusal.Message)
+	}
 	var parent *model.Snapshot
 	if in.ParentSnapshotId != nil {
 		if parent, err = readable(c, *in.ParentSnapshotId); err != nil {

@@ -45,7 +45,8 @@ var accountAttributes = []accountAttribute{
 
 func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountAttributesRequest) (*gen.DescribeAccountAttributesResult, error) {
 	for _, name := range in.AttributeNames {
-		if name != model.TagDevices && !slices.ContainsFunc(accountAttributes, func(at accountAttribute) bool { return at.name == name }) {
+		own := name == model.TagDevices || name == model.TagMaxRunTime || name == model.TagIdleStop
+		if !own && !slices.ContainsFunc(accountAttributes, func(at accountAttribute) bool { return at.name == name }) {
 			return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter attributeName is invalid. Unknown attribute.", apierr.Clip(name))
 		}
 	}
@@ -61,6 +62,7 @@ func (a *API) describeAccountAttributes(c *action.Call, in *gen.DescribeAccountA
 	if slices.Contains(in.AttributeNames, model.TagDevices) { // only on request, because EC2 lacks it
 		out.AccountAttributes = append(out.AccountAttributes, grantedDevices(c))
 	}
+	out.AccountAttributes = append(out.AccountAttributes, runLimitAttributes(c, in.AttributeNames)...)
 	return out, nil
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
@@ -87,7 +88,10 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			API: wire.EC2, Register: a.register, Quotas: Quotas(), Policies: managedPolicies,
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2}},
+			Loops: []reconcile.Loop{
+				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2},
+				runlimit.Loop(env.Metrics),
+			},
 		}
 	}
 }

@@ -132,7 +132,7 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 	if row.End, err = futureEnd(c, in.EndDate); err != nil {
 		return nil, err
 	}
-	if err := a.moreVCPUs(c, instanceType.Name, row.Total*instanceType.VCPUs); err != nil {
+	if err := a.moreInstances(c, instanceType.Name, instanceType.size(), row.Total); err != nil {
 		return nil, err
 	}
 	if err := store.CapacityReservations.Put(c.Tx, row); err != nil {
@@ -177,8 +177,8 @@ func (a *API) modifyCapacityReservation(c *action.Call, in *gen.ModifyCapacityRe
 			"Value (%d) for parameter instanceCount is invalid. It cannot be less than the %d instances that use the Capacity Reservation.",
 			next.Total, row.Used)
 	}
-	if more := (next.Total - row.Total) * row.VCPUs; more > 0 {
-		if err := a.moreVCPUs(c, row.InstanceType, more); err != nil {
+	if more := next.Total - row.Total; more > 0 {
+		if err := a.moreInstances(c, row.InstanceType, lifecycle.Size{VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB}, more); err != nil {
 			return nil, err
 		}
 	}

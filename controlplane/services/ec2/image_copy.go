@@ -64,6 +64,9 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	if err := checkHardwareTags(c, next.Arch, tags["image"]); err != nil {
 		return nil, err
 	}
+	if err := a.moreSnapshots(c, snapshotSizes(c, of)...); err != nil {
+		return nil, err
+	}
 	copied := func(id string) (string, error) {
 		s := store.Snapshots.Get(c, id)
 		if s == nil && ptr.Val(in.Encrypted) {

@@ -74,7 +74,7 @@ func (a *API) createImage(c *action.Call, in *gen.CreateImageRequest) (*gen.Crea
 		return nil, err
 	}
 	reboot := state == model.StateRunning && !ptr.Val(in.NoReboot)
-	of := imageMaker{c: c, image: image, snapshot: model.Snapshot{
+	of := imageMaker{api: a, c: c, image: image, snapshot: model.Snapshot{
 		Description: "Created by CreateImage(" + i.ID + ") for " + image.ID, Tags: tags["snapshot"], Rebooted: reboot, Moment: ids.New(ids.Snapshot),
 	}}
 	if err := of.volumes(i, v, in.BlockDeviceMappings); err != nil {
@@ -111,6 +111,7 @@ func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 
 // imageMaker gives an image the snapshots of an instance's volumes.
 type imageMaker struct {
+	api      *API
 	c        *action.Call
 	image    *model.Image
 	snapshot model.Snapshot // what all have
@@ -130,6 +131,15 @@ func (m *imageMaker) volumes(i *model.Instance, root *model.Volume, mappings []*
 	}
 	data := slices.DeleteFunc(lifecycle.DataVolumes(m.c, i), (*model.Volume).IsCD)
 	ofRoot := rootMapping(mappings, i.RootDevice, kit.Map(data, func(v *model.Volume) string { return v.Device }))
+	sizes := []int{root.SizeGiB}
+	for _, v := range data {
+		if x := said[attachmentPoint(v.Device)]; x == nil || x.NoDevice == nil {
+			sizes = append(sizes, v.SizeGiB)
+		}
+	}
+	if err := m.api.moreSnapshots(m.c, sizes...); err != nil {
+		return err
+	}
 	if err := m.root(root, ofRoot); err != nil {
 		return err
 	}

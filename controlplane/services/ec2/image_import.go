@@ -127,7 +127,7 @@ func (a *API) importSnapshot(c *action.Call, in *gen.ImportSnapshotRequest) (*ge
 
 // imported has a host make a snapshot for the caller.
 func (a *API) imported(c *action.Call, e encryption, s model.Snapshot) (*model.Snapshot, error) {
-	if err := a.moreSnapshots(c, 1); err != nil {
+	if err := a.moreSnapshots(c, leastImportGiB); err != nil {
 		return nil, err
 	}
 	var err error

@@ -187,5 +187,5 @@ func (a *API) tryImportImage(c *action.Call, in *gen.ImportImageRequest) error {
 		return err
 	}
 	_, err = lifecycle.Importer(c, c.Region, &plan.disk)
-	return cmp.Or(a.moreImageTasks(c), a.moreSnapshots(c, 1), importError(err))
+	return cmp.Or(a.moreImageTasks(c), a.moreSnapshots(c, leastImportGiB), importError(err))
 }

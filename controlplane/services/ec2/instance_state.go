@@ -103,6 +103,9 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 		return apierr.New("Unsupported",
 			"The instance type %s of '%s' is no longer available. Modify its 'instanceType' attribute and try again.", i.Type, i.ID)
 	}
+	if err := checkNotExpired(c, i); err != nil {
+		return err
+	}
 	if store.Volumes.Get(c, i.RootVolume) == nil {
 		return apierr.New("InvalidParameterValue", "Invalid value '%s' for instanceId. Instance does not have a volume attached at root (%s)", i.ID, i.RootDevice)
 	}
@@ -130,7 +133,7 @@ func (a *API) start(c *action.Call, i *model.Instance) error {
 		return withDeviceAdvice(c, err, next.Devices, []string{i.Zone})
 	}
 	if assignment.Reservation == "" {
-		if err := a.moreVCPUs(c, instanceType.Name, instanceType.VCPUs); err != nil {
+		if err := a.moreInstances(c, instanceType.Name, instanceType.size(), 1); err != nil {
 			return err
 		}
 	}

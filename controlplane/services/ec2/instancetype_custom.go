@@ -92,13 +92,13 @@ func (t *TypeTable) checkUpgraded(c *action.Call, it *InstanceType) error {
 const quotaMiBPerVCPU = 8192
 
 // checkCustomMemory keeps an account with a vCPU quota from getting more memory through a custom type than through the
-// built-in types, unless the operator has set another limit.
+// built-in types, unless the operator has set another limit or a memory quota.
 func (a *API) checkCustomMemory(c *action.Call, t *InstanceType) error {
 	types := a.deps.Types
 	if types.types[t.Name] != nil || types.custom.MaxMiBPerVCPU > 0 || t.MemoryMiB <= t.VCPUs*quotaMiBPerVCPU {
 		return nil
 	}
-	if a.cloud.Limit(c, classOf(t.Name).quota()) == quota.Unlimited {
+	if a.cloud.Limit(c, classOf(t.Name).quota()) == quota.Unlimited || a.cloud.Limit(c, quotaMemory) < quota.Unlimited {
 		return nil
 	}
 	return apierr.New("InvalidParameterValue", "Invalid value '%s' for InstanceType. Your account has a vCPU quota, so a custom type can have "+

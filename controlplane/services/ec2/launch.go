@@ -237,7 +237,7 @@ func (a *API) resolve(c *action.Call, in *gen.RunInstancesRequest) (*launch, err
 	if l.volumes, err = launchVolumes(c, in.BlockDeviceMappings, l.image); err != nil {
 		return nil, err
 	}
-	if err := l.checkPeripherals(c); err != nil {
+	if err := cmp.Or(l.checkPeripherals(c), checkRunLimitTags(c, l.tags["instance"])); err != nil {
 		return nil, err
 	}
 	if l.credits, err = credits(in.CreditSpecification, l.instanceType); err != nil {
@@ -294,7 +294,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if err := budget.CheckLaunch(c.Tx, c.Account); err != nil {
 		return scheduler.Placement{}, err
 	}
-	if err := l.resolveDevices(c); err != nil {
+	if err := cmp.Or(l.resolveDevices(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags
 		return scheduler.Placement{}, err
 	}
 	least := int(*l.in.MinCount)

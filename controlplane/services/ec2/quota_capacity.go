@@ -1,10 +1,12 @@
 package ec2
 
 import (
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -87,7 +89,7 @@ func quotaGiB(kind string) quota.Quota {
 }
 
 func capacityQuotas() []quota.Quota {
-	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices}
+	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB}
 	for i := range vcpuClasses {
 		out = append(out, vcpuClasses[i].quota())
 	}
@@ -118,15 +120,28 @@ func (t *TypeTable) vcpus(r store.Reader, account, region string, class *vcpuCla
 	return running, reserved
 }
 
-// vcpuRoom returns how many vCPUs the caller may have besides those that run: in slots of its
-// reservations, and elsewhere.
-func (a *API) vcpuRoom(c *action.Call, instanceType string) (inSlots, elsewhere, limit int) {
-	class := classOf(instanceType)
-	if limit = a.cloud.Limit(c, class.quota()); limit == quota.Unlimited {
-		return limit, limit, limit
+// instanceRoom is how many more instances of one size a quota allows.
+type instanceRoom struct {
+	total      int   // including those that would use the account's capacity reservations, which the quota counts already
+	unreserved int   // outside the reservations
+	exceeded   error // for a request that needs more
+}
+
+var unlimitedRoom = instanceRoom{total: math.MaxInt, unreserved: math.MaxInt}
+
+// roomFor divides what running instances leave of a quota among instances that each need the same amount.
+func roomFor(each, left, reserved int, exceeded error) instanceRoom {
+	return instanceRoom{total: left / max(each, 1), unreserved: (left - reserved) / max(each, 1), exceeded: exceeded}
+}
+
+// instanceRooms returns the caller's room under the vCPU quota and under the memory quota.
+func (a *API) instanceRooms(c *action.Call, instanceType string, size lifecycle.Size) [2]instanceRoom {
+	class, vcpus := classOf(instanceType), unlimitedRoom
+	if limit := a.cloud.Limit(c, class.quota()); limit != quota.Unlimited {
+		running, reserved := a.deps.Types.vcpus(c, c.Account, c.Region, class)
+		vcpus = roomFor(size.VCPUs, limit-running, reserved, tooManyVCPUs(limit))
 	}
-	running, reserved := a.deps.Types.vcpus(c, c.Account, c.Region, class)
-	return limit - running, limit - running - reserved, limit
+	return [2]instanceRoom{vcpus, a.memoryRoom(c, size.MemoryMiB)}
 }
 
 func tooManyVCPUs(limit int) error {
@@ -136,14 +151,15 @@ func tooManyVCPUs(limit int) error {
 
 // affordable returns how many of the instances of a launch the account's quotas allow at most.
 func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error) {
-	if room, _, limit := a.vcpuRoom(c, l.instanceType.Name); room < most*l.instanceType.VCPUs {
-		if most = room / l.instanceType.VCPUs; room < 0 || most < least {
-			return 0, tooManyVCPUs(limit)
+	for _, room := range a.instanceRooms(c, l.instanceType.Name, l.instanceType.size()) {
+		if most = min(most, room.total); most < least {
+			return 0, room.exceeded
 		}
 	}
-	gib := map[string]int{}
+	gib, total := map[string]int{}, 0
 	for _, s := range l.volumes {
 		gib[s.shape.Type] += s.shape.SizeGiB
+		total += s.shape.SizeGiB
 	}
 	for kind, each := range gib {
 		if room, limit := a.gibRoom(c, kind); each > 0 && room < most*each {
@@ -152,36 +168,43 @@ func (a *API) affordable(c *action.Call, l *launch, least, most int) (int, error
 			}
 		}
 	}
+	most, err := a.withinVolumeTotal(c, total, least, most)
+	if err != nil {
+		return 0, err
+	}
 	return a.withinDeviceQuota(c, l.instanceType, least, most)
 }
 
 // paid drops the places that the account's quota does not allow. Those in its reservations are
 // counted already.
 func (a *API) paid(c *action.Call, l *launch, assignments []scheduler.Assignment) ([]scheduler.Assignment, error) {
-	_, room, limit := a.vcpuRoom(c, l.instanceType.Name)
-	if room >= len(assignments)*l.instanceType.VCPUs {
-		return assignments, nil
-	}
-	var out []scheduler.Assignment
-	for _, s := range assignments {
-		if s.Reservation == "" {
-			if room < l.instanceType.VCPUs {
-				continue
-			}
-			room -= l.instanceType.VCPUs
+	for _, room := range a.instanceRooms(c, l.instanceType.Name, l.instanceType.size()) {
+		if room.unreserved >= len(assignments) {
+			continue
 		}
-		out = append(out, s)
+		var kept []scheduler.Assignment
+		for _, s := range assignments {
+			if s.Reservation == "" {
+				if room.unreserved < 1 {
+					continue
+				}
+				room.unreserved--
+			}
+			kept = append(kept, s)
+		}
+		if assignments = kept; len(kept) < int(*l.in.MinCount) {
+			return nil, room.exceeded
+		}
 	}
-	if len(out) < int(*l.in.MinCount) {
-		return nil, tooManyVCPUs(limit)
-	}
-	return out, nil
+	return assignments, nil
 }
 
-// moreVCPUs refuses instances that the account's quota does not allow.
-func (a *API) moreVCPUs(c *action.Call, instanceType string, vcpus int) error {
-	if _, room, limit := a.vcpuRoom(c, instanceType); room < vcpus {
-		return tooManyVCPUs(limit)
+// moreInstances refuses n more instances, or reservation slots, if the caller's vCPU or memory quota does not allow them.
+func (a *API) moreInstances(c *action.Call, instanceType string, size lifecycle.Size, n int) error {
+	for _, room := range a.instanceRooms(c, instanceType, size) {
+		if room.unreserved < n {
+			return room.exceeded
+		}
 	}
 	return nil
 }
@@ -200,24 +223,17 @@ func tooManyGiB(kind string, limit int) error {
 			"Request an increase through Service Quotas, or ask the operator of this cloud.", kind, limit)
 }
 
-// moreGiB refuses storage that the account's quota does not allow.
-func (a *API) moreGiB(c *action.Call, kind string, gib int) error {
-	if room, limit := a.gibRoom(c, kind); gib > 0 && room < gib {
-		return tooManyGiB(kind, limit)
+// moreGiB refuses a change of a volume's shape that the caller's quotas do not allow. from is zero for a new volume.
+func (a *API) moreGiB(c *action.Call, from, to model.VolumeShape) error {
+	ofType := to.SizeGiB
+	if from.Type == to.Type {
+		ofType -= from.SizeGiB
 	}
-	return nil
-}
-
-// SnapshotQuota returns a function that looks up how many snapshots an account may have in a region. cloud has the limits that
-// the operator set for all accounts.
-func SnapshotQuota(cloud map[string]int) func(store.Reader, model.Owned) int {
-	limits := quota.Limits{Cloud: cloud}
-	return func(r store.Reader, o model.Owned) int { return limits.Of(r, o.Account, o.Region, &quotaSnapshots) }
-}
-
-// moreSnapshots refuses snapshots that the account's quota does not allow.
-func (a *API) moreSnapshots(c *action.Call, n int) error {
-	return a.cloud.CheckQuota(c, quotaSnapshots, store.Snapshots.Count(c, "owner", store.Key(c.Account, c.Region)), n)
+	if room, limit := a.gibRoom(c, to.Type); ofType > 0 && room < ofType {
+		return tooManyGiB(to.Type, limit)
+	}
+	_, err := a.withinVolumeTotal(c, to.SizeGiB-from.SizeGiB, 1, 1)
+	return err
 }
 
 // Usage returns how much of a quota an account uses in a region. For a quota that applies to each VPC, group or other
@@ -232,11 +248,18 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 	if kind, ok := strings.CutPrefix(q.Name, "gib-"); ok {
 		return store.VolumeGiB(r, account, region, kind), true
 	}
-	if q.Name == quotaDevices.Name {
+	switch q.Name {
+	case quotaDevices.Name:
 		return devicesInUse(r, types, account, region), true
-	}
-	if q.Name == quotaSnapshots.Name {
+	case quotaSnapshots.Name:
 		return store.Snapshots.Count(r, "owner", store.Key(account, region)), true
+	case quotaSnapshotGiB.Name:
+		return store.SnapshotGiB(r, account, region), true
+	case quotaVolumeGiB.Name:
+		return volumeGiB(r, account, region), true
+	case quotaMemory.Name:
+		running, reserved := types.memoryMiB(r, account, region)
+		return (running + reserved + 1023) >> 10, true
 	}
 	if used := rowUsage()[q.Name]; used != nil {
 		return used(r, model.Owned{Account: account, Region: region}), true

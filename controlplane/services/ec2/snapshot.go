@@ -67,7 +67,7 @@ func (a *API) createSnapshot(c *action.Call, in *gen.CreateSnapshotRequest) (*ge
 	if err != nil {
 		return nil, err
 	}
-	if err := a.moreSnapshots(c, 1); err != nil {
+	if err := a.moreSnapshots(c, v.SizeGiB); err != nil {
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "snapshot")

@@ -50,7 +50,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	case of.Tier.Away(c.Now()):
 		return nil, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", of.ID)
 	}
-	if err := a.moreSnapshots(c, 1); err != nil {
+	if err := a.moreSnapshots(c, of.SizeGiB); err != nil {
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "snapshot")

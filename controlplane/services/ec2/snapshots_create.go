@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -70,7 +71,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	if err := a.moreSnapshots(c, len(volumes)); err != nil {
+	if err := a.moreSnapshots(c, kit.Map(volumes, func(v *model.Volume) int { return v.SizeGiB })...); err != nil {
 		return nil, err
 	}
 	out, moment := &gen.CreateSnapshotsResult{}, ids.New(ids.Snapshot)

@@ -130,6 +130,9 @@ func (a *API) createTags(c *action.Call, in *gen.CreateTagsRequest) (*gen.Create
 		if err := checkNewHardwareTags(c, id, in.Tags); err != nil {
 			return nil, err
 		}
+		if err := a.checkNewRunLimits(c, id, tags); err != nil {
+			return nil, err
+		}
 		if len(userTagsOf(tags)) > kit.MaxTags {
 			return nil, apierr.New("TagLimitExceeded",
 				"The maximum number of Tags for a resource has been reached: '%s' can have at most %d.", id, kit.MaxTags)

@@ -120,7 +120,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err := resource.CheckRegionQuota(c, a.cloud, quotaVolumes, resource.Volumes); err != nil {
 		return nil, err
 	}
-	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
+	if err := a.moreGiB(c, model.VolumeShape{}, shape); err != nil {
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "volume")

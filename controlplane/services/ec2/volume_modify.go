@@ -64,11 +64,7 @@ func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.Mo
 	if err := resource.CheckNotHibernated(c, v.Instance); err != nil && shape.SizeGiB > v.SizeGiB {
 		return nil, err
 	}
-	more := shape.SizeGiB
-	if shape.Type == v.Type {
-		more -= v.SizeGiB
-	}
-	if err := a.moreGiB(c, shape.Type, more); err != nil {
+	if err := a.moreGiB(c, v.Shape(), shape); err != nil {
 		return nil, err
 	}
 	next := *v

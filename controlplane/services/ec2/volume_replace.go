@@ -155,7 +155,7 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 	if err := resource.CheckRegionQuota(c, a.cloud, quotaVolumes, resource.Volumes); err != nil {
 		return nil, err
 	}
-	if err := a.moreGiB(c, shape.Type, shape.SizeGiB); err != nil {
+	if err := a.moreGiB(c, model.VolumeShape{}, shape); err != nil {
 		return nil, err
 	}
 	of := store.Snapshots.Get(c, from.snapshot)

@@ -235,7 +235,7 @@ func TestAllDisksOfAnOVACountTowardTheQuota(t *testing.T) {
 		})
 		for range 2 { // a host may repeat a report
 			c.update(func(tx *store.Tx) error {
-				return errors.Join(lifecycle.CheckOVAQuota(tx, root.Host, r, ec2.SnapshotQuota(nil)), lifecycle.ReportSnapshot(tx, root.Host, r))
+				return errors.Join(lifecycle.CheckImportQuota(tx, root.Host, r, ec2.SnapshotQuota(nil)), lifecycle.ReportSnapshot(tx, root.Host, r))
 			})
 		}
 		task, used := c.task(id), store.Snapshots.Count(c.db.Stale(), "owner", store.Key(root.Account, root.Region))

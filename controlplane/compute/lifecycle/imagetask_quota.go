@@ -1,0 +1,43 @@
+package lifecycle
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// SnapshotQuota returns how many snapshots an account may have in a region, and their total size.
+type SnapshotQuota func(store.Reader, model.Owned) (count, gib int)
+
+// CheckImportQuota fails an import task if a host reports a larger disk, or more disks in an OVA, than the account's quotas have
+// room for. Call it before ReportSnapshot in the same transaction, because that report may create the other disks' snapshots.
+func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota SnapshotQuota) error {
+	s := store.Snapshots.Get(tx, r.ID)
+	if s == nil || s.Host != host || s.State != model.SnapshotPending || !s.Import.Is() {
+		return nil
+	}
+	count, gib := quota(tx, s.Owned)
+	disks := min(max(s.Import.Appliance.Disks, r.Appliance.Disks), maxOVADisks)
+	var why string
+	switch {
+	case s.Import.OVA.All && disks > 1 && store.Snapshots.Count(tx, "owner", store.Key(s.Account, s.Region))+disks-1 > count:
+		why = fmt.Sprintf("the OVA's %d disks would exceed the account's quota of %d snapshots", disks, count)
+	case r.SizeGiB > s.SizeGiB && store.SnapshotGiB(tx, s.Account, s.Region)+r.SizeGiB-s.SizeGiB > gib:
+		why = fmt.Sprintf("the disk's %d GiB would exceed the account's quota of %d GiB of snapshots", r.SizeGiB, gib)
+	default:
+		return nil
+	}
+	message := "ClientError: SnapshotLimitExceeded: " + why + ". Delete snapshots or request a higher quota, and import it again."
+	for _, t := range slices.Collect(store.ImageTasks.By(tx, "snapshot", s.ID)) {
+		next := *t
+		if err := endTask(tx, &next, model.TaskFailed, message); err != nil {
+			return err
+		}
+		if err := dropImported(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,34 @@
+package lifecycle
+
+import (
+	"maps"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// EndBecause stops or terminates an instance without a user's request, and records the state reason.
+func EndBecause(tx *store.Tx, i *model.Instance, to model.Desired, why model.Reason) error {
+	if err := want(tx, i, to, false); err != nil {
+		return err
+	}
+	next := *store.Instances.Get(tx, i.ID)
+	next.Reason, next.Transition = why, strings.Replace(next.Transition, "User", "Service", 1)
+	return store.Instances.Put(tx, &next)
+}
+
+// HoldGroup suspends the processes with which an Auto Scaling group would replace or terminate stopped instances. It keeps the
+// reasons of processes that are already suspended.
+func HoldGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
+	next := *g
+	next.Suspended = map[string]string{}
+	for _, process := range []string{"HealthCheck", "Launch", "Terminate"} {
+		next.Suspended[process] = "Administrative suspension: " + reason
+	}
+	maps.Copy(next.Suspended, g.Suspended)
+	if g.Deleting || len(next.Suspended) == len(g.Suspended) {
+		return nil
+	}
+	return store.ScalingGroups.Put(tx, &next)
+}
