@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/cloudwatch"
 	"github.com/micacloud/mica/controlplane/services/costexplorer"
+	"github.com/micacloud/mica/controlplane/services/costoptimizationhub"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/services/ebsdirect"
@@ -53,6 +54,7 @@ func New(c Config) *kit.Env {
 		cloudwatch.New,
 		costexplorer.New,
 		course.New,
+		costoptimizationhub.With(c.EC2.Types),
 		dlm.New,
 		ebsdirect.With(c.EC2.Quotas),
 		ec2.With(c.EC2),

@@ -25,6 +25,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
 		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
 		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},
+		"costoptimizationhub":  {"ListRecommendations", `{"maxResults": 1001}`, "ValidationException"},
 		"dlm":                  {"CreateLifecyclePolicy", `{"State": "WARM"}`, "InvalidRequestException"},
 		"ebs":                  {"StartSnapshot", `{"VolumeSize": 0}`, "ValidationException"},
 		"ec2":                  {"CreateVolume", "VolumeType=tape", "InvalidParameterValue"},

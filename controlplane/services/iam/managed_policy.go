@@ -42,6 +42,7 @@ var managedPolicies = []kit.Policy{
 				"logs:List*", "logs:FilterLogEvents", "events:Describe*", "events:List*", "events:TestEventPattern",
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "servicequotas:Get*",
 				"servicequotas:List*", "sns:Get*", "sns:List*", "dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
+				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
 				"s3:Get*", "s3:List*",
 				"budgets:ViewBudget", "budgets:ListTagsForResource", "ce:Get*", "ce:List*",
 				"route53:Test*", "secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",
