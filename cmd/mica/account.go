@@ -16,6 +16,7 @@ import (
 func accountCommand() *cobra.Command {
 	c := &cobra.Command{Use: "account", Short: "Manage accounts and their access keys"}
 	c.AddCommand(accountCreateCommand(), accountListCommand(), accountKeyCommand(), accountEndKeyCommand())
+	c.AddCommand(accountAutoStopCommand())
 	return c
 }
 

@@ -47,6 +47,7 @@ func launchCommand() *cobra.Command {
 	c.Flags().StringVar(&f.subnet, "subnet", "", "`ID` of the subnet (default: a subnet of the default VPC)")
 	c.Flags().StringVar(&f.lan, "lan", "", "`name` of a LAN on which the instance gets a second interface")
 	c.Flags().BoolVar(&f.lanOnly, "lan-only", false, "with --lan: no interface in the VPC, and so no SSH key or user data; for appliances")
+	f.autoStop.addTo(c)
 	c.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		if name == "cloud-init" {
 			return "user-data"
@@ -272,12 +273,12 @@ func (l *launch) runInstance(ctx context.Context, keyName, group string) (*insta
 	params := []string{
 		"ImageId", l.image.ID, "InstanceType", l.instanceType, "MinCount", "1", "MaxCount", "1", "ClientToken", rand.Text(),
 		"KeyName", keyName, "UserData", base64.StdEncoding.EncodeToString(l.userData),
-		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", l.name,
+		"TagSpecification.1.ResourceType", "instance",
 	}
 	params = append(params, l.networkParams(group)...)
-	if len(l.devices) > 0 {
-		params = append(params, "TagSpecification.1.Tag.2.Key", model.TagDevices, "TagSpecification.1.Tag.2.Value", strings.Join(l.devices, ","))
-	}
+	tags := l.autoStop.Clone()
+	tags["Name"], tags[model.TagDevices] = l.name, strings.Join(l.devices, ",")
+	params = append(params, tagParams("TagSpecification.1.Tag.", tags)...)
 	if l.diskGiB > 0 {
 		params = append(params, "BlockDeviceMapping.1.DeviceName", l.image.RootDevice, "BlockDeviceMapping.1.Ebs.VolumeSize", strconv.Itoa(l.diskGiB))
 	}

@@ -10,9 +10,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // launchFlags are the flags of mica launch, as the user typed them.
@@ -24,6 +27,7 @@ type launchFlags struct {
 	userData, sshKey, subnet string
 	lan                      string
 	lanOnly                  bool
+	autoStop                 autoStopFlags
 }
 
 // launchSpec is a launch whose flags have been checked.
@@ -38,6 +42,7 @@ type launchSpec struct {
 	userData        []byte
 	subnet          string
 	lan             launchLAN
+	autoStop        model.Tags
 }
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
@@ -61,6 +66,9 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 		}
 	}
 	if s.lan, err = f.parseLAN(cmd.Flags().Changed); err != nil {
+		return s, err
+	}
+	if s.autoStop, err = f.autoStop.tags(time.Now()); err != nil {
 		return s, err
 	}
 	s.devices = f.devices

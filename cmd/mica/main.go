@@ -59,7 +59,7 @@ func root() *cobra.Command {
 	c.AddCommand(passwordCommand(), execCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
 	c.AddCommand(priceCommand(), offeringCommand())
-	c.AddCommand(cdCommand(), hardwareCommand())
+	c.AddCommand(cdCommand(), hardwareCommand(), autoStopCommand(), adviceCommand())
 	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), objectsCommand(), instanceCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
 	refuseUnknown(c)
 	groupCommands(c)

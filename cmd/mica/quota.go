@@ -75,7 +75,7 @@ func quotaSetCommand() *cobra.Command {
 		Use: "set ACCOUNT NAME=NUMBER...", Short: "Set an account's quotas", Args: cobra.MinimumNArgs(2),
 		Long: "Set an account's quotas in one region. NUMBER can also be the word unlimited. If you set a quota below the\n" +
 			"current usage, the account keeps its resources but cannot create more.",
-		Example: "  mica quota set research vcpus-standard=64 vpcs-per-region=unlimited",
+		Example: "  mica quota set research vcpus-standard=64 memory-gib=128 volume-gib=500 vpcs-per-region=unlimited",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := newAdminClient(cmd)
 			if err != nil {

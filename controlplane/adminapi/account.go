@@ -34,6 +34,7 @@ type NewAccount struct {
 	SecretKey string `json:"secret_key,omitempty"`
 	// Quotas apply in every region.
 	Quotas Limits `json:"quotas,omitempty"`
+	RunLimits
 	// Administrator names a user to create with AdministratorAccess and a generated Password. The account then gets no
 	// root access key. MustReset requires a new password at the first sign-in.
 	Administrator string `json:"administrator,omitempty"`
@@ -87,6 +88,9 @@ func (a *API) addAccount(r *http.Request) (any, error) {
 			if err := a.grant(tx, out.ID, region, in.Quotas); err != nil {
 				return err
 			}
+		}
+		if err := in.RunLimits.apply(tx, out.ID); err != nil {
+			return err
 		}
 		if a.EnsureAccount == nil {
 			return nil

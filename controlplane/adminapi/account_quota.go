@@ -36,6 +36,12 @@ type AccountUsage struct {
 	VCPUs     QuotaView `json:"vcpus"`
 	Storage   QuotaView `json:"storage"`
 	Snapshots QuotaView `json:"snapshots"`
+	// Memory, Volumes and SnapshotSize are totals in GiB.
+	Memory       QuotaView `json:"memory"`
+	Volumes      QuotaView `json:"volumes"`
+	SnapshotSize QuotaView `json:"snapshot_size"`
+	Devices      QuotaView `json:"devices"`
+	RunLimits
 }
 
 // matchingQuotas returns the quotas that a key of Limits stands for.
@@ -111,11 +117,13 @@ func (a *API) accountUsage(r *http.Request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		named := func(name string) QuotaView { return a.fullest(v, row.ID, region, name, name) }
 		out = append(out, AccountUsage{
 			ID: row.ID, Name: row.Name, Created: row.Created, Instances: instances[model.Owned{Account: row.ID, Region: region}],
 			VCPUs:     a.fullest(v, row.ID, region, "vcpus-*", "vcpus-standard"),
 			Storage:   a.fullest(v, row.ID, region, "gib-*", "gib-gp3"),
-			Snapshots: a.fullest(v, row.ID, region, "snapshots-per-region", "snapshots-per-region"),
+			Snapshots: named("snapshots-per-region"), SnapshotSize: named("snapshot-gib"), Volumes: named("volume-gib"),
+			Memory: named("memory-gib"), Devices: named("devices-per-region"), RunLimits: runLimitsOf(v, row.ID),
 		})
 	}
 	slices.SortFunc(out, func(x, y AccountUsage) int { return cmp.Or(x.Created.Compare(y.Created), cmp.Compare(x.ID, y.ID)) })

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/billing/advice"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
@@ -84,6 +85,7 @@ type API struct {
 	// Placement is the operator's policy for the hosts.
 	Placement scheduler.Policy
 	Quotas    Quotas
+	Advisor   *advice.Advisor
 	Backups   *backup.Service
 	// Services has the actions that the operator runs in other accounts.
 	Services *kit.Env
@@ -153,6 +155,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST "+PathImageAliases, answer(a.addImageAlias))
 	handle("DELETE "+PathImageAliases, answer(a.removeImageAliases))
 	handle("GET "+PathCourse, answer(a.courseProgress))
+	handle("GET /v1/advice", answer(a.listAdvice))
 	handle("GET /v1/fleet", answer(a.fleet))
 	handle("GET /v1/instances", answer(a.instances))
 	handle("GET /v1/instances/{id}", answer(a.explain))

@@ -56,6 +56,8 @@ func (a *API) registerQuotas(handle func(string, http.HandlerFunc)) {
 	handle("GET /v1/quotas", answer(a.quotas))
 	handle("POST /v1/quotas", answer(a.grantQuota))
 	handle("GET /v1/quotas/requests", answer(a.quotaRequests))
+	handle("GET /v1/accounts/{account}/run-limits", answer(a.runLimits))
+	handle("PUT /v1/accounts/{account}/run-limits", withBody(a.setRunLimits))
 }
 
 // quotaPlace returns the account, by its id or name, and the region that are meant.

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/controlplane/services/costoptimizationhub"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/consensus"
@@ -25,6 +26,7 @@ func (s *serverProcess) newOperator(types *ec2.TypeTable, rootKey, rootSecret st
 		DB: s.bus, Hosts: s.dispatch, Programs: s.dispatch.Programs, Log: s.log,
 		Backups: s.newBackups(), Placement: cfg.policy(), Quotas: s.quotas(types), Services: s.services,
 		RegisterImage: s.registerImage, EnsureAccount: s.ensureAccount, ShutOut: cluster.ShutOut, ReadLog: s.readLog,
+		Advisor:        costoptimizationhub.NewAdvisor(s.services.Metrics, types),
 		Status:         func() any { return s.node.Status() },
 		RecentLog:      func(ctx context.Context, row string) (any, error) { return s.node.RecentLog(ctx, row) },
 		AccessFindings: func(ctx context.Context, v store.View) []kit.Finding { return services.Findings(ctx, s.services, v) },

@@ -1,0 +1,141 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/compute/runlimit"
+	"github.com/micacloud/mica/controlplane/state/model"
+)
+
+// autoStopFlags are the flags that mica launch and mica auto-stop share.
+type autoStopFlags struct{ expires, maxRunTime, onExpiry, idleStop string }
+
+func (f *autoStopFlags) addTo(c *cobra.Command) {
+	c.Flags().StringVar(&f.expires, "expires", "", "expire at this local `time`, such as 2030-06-30T18:00, or after a duration, such as 3d")
+	c.Flags().StringVar(&f.maxRunTime, "max-run-time", "", "expire this `duration` after each start, such as 8h")
+	c.Flags().StringVar(&f.onExpiry, "on-expiry", "", "`action` when the instance expires: stop (the default) or terminate")
+	c.Flags().StringVar(&f.idleStop, "idle-stop", "", "stop the instance when it was idle for this `duration`, such as 30m")
+	actions := cobra.FixedCompletions([]string{"stop", "terminate"}, cobra.ShellCompDirectiveNoFileComp)
+	_ = c.RegisterFlagCompletionFunc("on-expiry", actions) // fails only if the flag does not exist
+}
+
+// tags returns a tag for each flag that was given. Its value is empty if the flag removes the limit.
+func (f *autoStopFlags) tags(now time.Time) (model.Tags, error) {
+	tags := model.Tags{}
+	if f.expires != "" {
+		at, err := runlimit.ParseTime(f.expires, now.Location())
+		if d, _ := runlimit.ParseDuration(f.expires); d > 0 {
+			at = now.Add(d)
+		} else if err != nil {
+			return nil, fmt.Errorf("invalid --expires %q: %w, or a duration such as 3d", f.expires, err)
+		}
+		if tags[model.TagExpiresAt] = ""; !at.IsZero() {
+			tags[model.TagExpiresAt] = at.UTC().Format(time.RFC3339)
+		}
+	}
+	for _, x := range []struct{ flag, text, tag string }{
+		{"--max-run-time", f.maxRunTime, model.TagMaxRunTime}, {"--idle-stop", f.idleStop, model.TagIdleStop},
+	} {
+		if d, err := runlimit.ParseDuration(x.text); err != nil {
+			return nil, fmt.Errorf("invalid %s %q: %w", x.flag, x.text, err)
+		} else if x.text != "" {
+			tags[x.tag] = runlimit.FormatDuration(d)
+		}
+	}
+	if f.onExpiry != "" {
+		tags[model.TagExpiryAction] = f.onExpiry
+	}
+	_, err := runlimit.FromTags(tags)
+	return tags, err
+}
+
+// tagParams returns the request parameters for the tags that have a value.
+func tagParams(prefix string, tags model.Tags) (params []string) {
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		if at := prefix + strconv.Itoa(len(params)/4+1); tags[key] != "" {
+			params = append(params, at+".Key", key, at+".Value", tags[key])
+		}
+	}
+	return params
+}
+
+func autoStopCommand() *cobra.Command {
+	var f autoStopFlags
+	c := withJSON(&cobra.Command{
+		Use: "auto-stop INSTANCE", Short: "Show or set when an instance expires or stops for being idle", Args: cobra.ExactArgs(1),
+		Long: "Show or set the tags mica:expires-at, mica:max-run-time, mica:expiry-action and mica:idle-stop. The value none\n" +
+			"removes a limit. If the operator has limited the account, the earlier limit applies.",
+		Example: "  mica auto-stop web --expires 3d --idle-stop 1h\n  mica auto-stop web --expires none",
+	})
+	f.addTo(c)
+	return onInstance(c, func(client *awsClient, i *instance, _ []string) error {
+		tags, err := f.tags(time.Now())
+		if err != nil {
+			return err
+		}
+		if err := client.changeTags(c.Context(), i.ID, tags); err != nil {
+			return err
+		}
+		if i, err = client.findInstance(c.Context(), i.ID); err != nil {
+			return err
+		}
+		return showAutoStop(c, client, i)
+	})
+}
+
+// changeTags sets all tags in one call, so that no mix of old and new limits is ever in force. It then deletes the empty tags.
+func (c *awsClient) changeTags(ctx context.Context, id string, tags model.Tags) error {
+	var removed []string
+	set := model.Tags{}
+	for key, value := range tags {
+		if set[key] = cmp.Or(value, "none"); value == "" {
+			removed = append(removed, "Tag."+strconv.Itoa(len(removed)/2+1)+".Key", key)
+		}
+	}
+	if len(set) == 0 {
+		return nil
+	}
+	if err := c.ec2(ctx, "CreateTags", nil, append(tagParams("Tag.", set), "ResourceId.1", id)...); err != nil || removed == nil {
+		return err
+	}
+	return c.ec2(ctx, "DeleteTags", nil, append(removed, "ResourceId.1", id)...)
+}
+
+func showAutoStop(cmd *cobra.Command, client *awsClient, i *instance) error {
+	ofAccount := func(name string) string {
+		var out struct {
+			Value string `xml:"accountAttributeSet>item>attributeValueSet>item>attributeValue"`
+		}
+		if client.ec2(cmd.Context(), "DescribeAccountAttributes", &out, "AttributeName.1", name) != nil {
+			return "unknown" // the user may lack this permission
+		}
+		return out.Value
+	}
+	rows := []struct{ key, label, value string }{
+		{"expires_at", "Expires at", i.Tags.get(model.TagExpiresAt)},
+		{"max_run_time", "Maximum run time", i.Tags.get(model.TagMaxRunTime)},
+		{"on_expiry", "On expiry", cmp.Or(i.Tags.get(model.TagExpiryAction), "stop")},
+		{"idle_stop", "Idle stop", i.Tags.get(model.TagIdleStop)},
+		{"account_max_run_time", "Account's maximum run time", ofAccount(model.TagMaxRunTime)},
+		{"account_idle_stop", "Account's idle stop", ofAccount(model.TagIdleStop)},
+	}
+	if wantsJSON(cmd) {
+		out := map[string]string{}
+		for _, r := range rows {
+			out[r.key] = r.value
+		}
+		return printJSON(cmd, out)
+	}
+	for _, r := range rows {
+		fmt.Fprintf(cmd.OutOrStdout(), "%-28s%s\n", r.label+":", printable(cmp.Or(r.value, "none")))
+	}
+	return nil
+}
