@@ -63,6 +63,7 @@ var operatorRoutes = []string{
 	"GET usage", "GET budgets", "PUT accounts/*/budget", "DELETE accounts/*/budget",
 	"GET course",
 	"GET prices", "PUT prices", "GET offerings", "POST offerings", "POST offerings/*/remove", "GET commitments", "POST commitments/*/end",
+	"GET advice", "PUT accounts/*/run-limits",
 	"GET encryption", "PUT encryption",
 	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "POST instances/*/migrate",
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",

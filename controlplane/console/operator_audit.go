@@ -43,6 +43,7 @@ var operatorActions = map[string]string{
 	"PUT cpu-models":              "SetCPUModel",
 	"PUT encryption":              "SetTunnelEncryption",
 	"PUT rebalancing":             "SetRebalancing",
+	"PUT accounts/*/run-limits":   "SetRunLimits",
 	"POST quotas":                 "GrantQuota",
 	"PUT accounts/*/budget":       "SetBudget",
 	"DELETE accounts/*/budget":    "RemoveBudget",

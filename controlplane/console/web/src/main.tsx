@@ -25,6 +25,7 @@ function Page(): VNode {
   if (place === "network") return <Later key={place} load={async () => (await import("./pages/network.tsx")).Network} with={{ tab: id }} />;
   if (place === "storage") return <Later key={place} load={async () => (await import("./pages/storage.tsx")).Storage} with={{}} />;
   if (place === "buckets") return <Later key={place} load={async () => (await import("./pages/buckets.tsx")).Buckets} with={{ bucket: id, tab }} />;
+  if (place === "costs" && id === "advice") return <Later key={id} load={async () => (await import("./pages/advice.tsx")).AdvicePage} with={{}} />;
   if (place === "images") return <Later key={place} load={async () => (await import("./pages/images.tsx")).Images} with={{}} />;
   if (place === "access" && (id === "users" || id === "roles") && tab !== "") return <Later key={`${id} ${tab}`} load={async () => (await import("./pages/identity.tsx")).Identity} with={{ kind: id, name: decodeURIComponent(tab) }} />;
   if (place === "access") return <Later key={place} load={async () => (await import("./pages/access.tsx")).Access} with={{}} />;

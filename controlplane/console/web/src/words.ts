@@ -140,6 +140,7 @@ export const words = {
       "/network/mirroring": ["Mirror an instance's traffic", "capture packets ids suricata zeek tcpdump"],
       "/network/lans": ["Connect instances to your LAN", "vlan home dhcp mdns outpost bridge"],
       "/storage": ["Snapshot or delete a volume", "disk backup"],
+      "/costs/advice": ["Find idle or unused resources", "advice savings rightsize"],
       "/scaling": ["Create a load balancer or Auto Scaling group", "resize listener target health spot"],
       "/commands": ["Run a command or patch instances", "ssm systems manager document association inventory session"],
       "/monitoring": ["Create or mute an alarm", "metrics dashboard graph notification topic email webhook"],

@@ -1,17 +1,23 @@
 /** Accounts and their quotas, through the operator's API. */
 import { Failure, done, json, messageOf } from "./api.ts";
+import { runLimitsCommand, type RunLimits } from "./auto-stop.ts";
 import { quoted } from "./tools.ts";
 
 export interface Quota { readonly name: string; readonly limit: number; readonly used?: number }
 
 /** An account's main quotas in one region. */
-export interface Usage {
+export interface Usage extends RunLimits {
   readonly id: string;
   readonly name: string;
   readonly created: string;
   readonly instances: number;
   readonly vcpus: Quota;
+  readonly memory: Quota;
+  /** The volume type that is closest to its quota. `volumes` is the total of all types. */
   readonly storage: Quota;
+  readonly volumes: Quota;
+  readonly devices: Quota;
+  readonly snapshot_size: Quota;
   readonly snapshots: Quota;
 }
 
@@ -50,7 +56,7 @@ export interface Created { readonly name: string; readonly id: string; readonly 
 /** An account whose request failed. `outcome` says whether it exists anyway, because only the answer was lost. */
 export interface NotCreated { readonly name: string; readonly reason: string; readonly outcome: "refused" | "exists" | "unknown" | "skipped" }
 
-interface Options { readonly quotas: Limits; readonly administrator: string; readonly must_reset: boolean }
+interface Options extends RunLimits { readonly quotas: Limits; readonly administrator: string; readonly must_reset: boolean }
 
 /**
  * Creates accounts one by one. The server creates each account with its quotas and its user in one transaction. A refused
@@ -64,6 +70,7 @@ export async function createAccounts(names: readonly string[], options: Options,
     try {
       created.push(await json<Created>("operator/accounts", "POST", { name, ...options }));
       for (const command of [`mica account create ${quoted(name)}`, ...quotaCommands(name, options.quotas)]) done({ command });
+      if (options.max_run_time + options.idle_stop !== "") done({ command: runLimitsCommand(name, options) });
     } catch (e) {
       const reason = messageOf(e).trim().replace(/^[A-Z][A-Za-z]+: /, ""); // without the error code
       if (e instanceof Failure && e.status === 400) {

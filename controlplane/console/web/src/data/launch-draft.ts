@@ -2,6 +2,7 @@
 import { settingWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { ec2, messageOf } from "./api.ts";
+import { autoStopOf, noAutoStop, type AutoStop } from "./auto-stop.ts";
 import { cloud, type Instance } from "./cloud.ts";
 import { groupDescription } from "./groups.ts";
 import { describeInstance, profileIn, userDataOf } from "./instance-settings.ts";
@@ -36,11 +37,13 @@ export interface Draft extends TypedSize {
   readonly ports: string;
   readonly profile: string;
   readonly data: string;
+  readonly autoStop: AutoStop;
 }
 
 export const emptyDraft: Draft = {
   name: "", count: "1", image: "", key: "", publicKey: "", password: "", type: "t3.micro", vcpus: "2", memory: "1", disk: "",
   subnet: "", ipv6: null, lan: "", lanOnly: false, groups: [], devices: [], ownGroup: true, ssh: true, ports: "", profile: "", data: "",
+  autoStop: noAutoStop,
 };
 
 /** An offer, the values to start with, and remarks about those values. */
@@ -92,7 +95,7 @@ async function startLike(id: string): Promise<Start> {
   const key = i.key === "" || offer.keys.includes(i.key) ? i.key : newKey;
   const network = { subnet: i.subnet, ipv6: i.ipv6 !== "", lan: i.outpost, lanOnly: i.lanOnly, ...groupsLike(i, offer) };
   const copied = { name, key, data, disk, profile: profileIn(described), ...network, ...(size && typedSize(size)) };
-  return { offer, notes, values: { ...values, ...copied } };
+  return { offer, notes, values: { ...values, ...copied, autoStop: { ...autoStopOf(i), expires: "" } } };
 }
 
 /** Starts as the page's address says: /launch, /launch?image=ID or /launch?like=ID. The first two also take region=NAME. */

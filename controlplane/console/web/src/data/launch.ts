@@ -2,6 +2,7 @@
 import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
 import { about, ec2, messageOf, type Params } from "./api.ts";
+import { autoStopTags } from "./auto-stop.ts";
 import { cloud } from "./cloud.ts";
 import { allowIPv6 } from "./ipv6.ts";
 import { devicesTag } from "./devices.ts";
@@ -48,7 +49,7 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
     name, count, image: d.image || "ami-...", subnet: d.subnet, profile: d.profile, data: d.data,
     type: size instanceof Error ? "..." : size.name,
     key: addsKey ? unused(`${slug}-${d.key === newKey ? "key" : pastedSuffix}`, offer.keys) : d.key,
-    tags: d.devices.length === 0 ? {} : { [devicesTag]: d.devices.join(",") },
+    tags: { ...(d.devices.length === 0 ? {} : { [devicesTag]: d.devices.join(",") }), ...autoStopTags(d.autoStop) },
     numbering: count > 1 && name !== "" ? numberingOf(name) : null,
     groups: d.groups.filter((id) => offer.groups.some((g) => g.id === id && g.vpc === vpc)),
     newGroup: d.ownGroup ? { name: `launch-${slug}-${suffix}`, vpc, ports: ports instanceof Error ? [] : ports, ipv6Only } : null,

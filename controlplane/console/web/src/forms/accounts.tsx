@@ -8,12 +8,16 @@ import { Copy, Wrong } from "../parts/parts.tsx";
 import { csv } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
 import { accountWords as w } from "../words/accounts.ts";
+import { enteredRunLimits, runLimitFields } from "./auto-stop.ts";
 
 /** The main quotas: the field, the quotas that it sets, and its texts. */
 const mainQuotas = [
-  { name: "vcpus", quota: "vcpus-*", label: w.vcpus, help: w.vcpusHelp },
-  { name: "storage", quota: "gib-*", label: w.storage, help: w.storageHelp },
-  { name: "snapshots", quota: "snapshots-per-region", label: w.snapshots, help: "" },
+  { name: "vcpus", quotas: ["vcpus-*"], label: w.vcpus, help: w.vcpusHelp },
+  { name: "memory", quotas: ["memory-gib"], label: w.memory, help: w.memoryHelp },
+  { name: "volumes", quotas: ["volume-gib", "gib-*"], label: w.storage, help: w.storageHelp },
+  { name: "snapshots", quotas: ["snapshots-per-region"], label: w.snapshots, help: "" },
+  { name: "snapshot_size", quotas: ["snapshot-gib"], label: w.snapshotSize, help: w.snapshotSizeHelp },
+  { name: "devices", quotas: ["devices-per-region"], label: w.devices, help: w.devicesHelp },
 ] as const;
 
 /** The fields of the main quotas. Without an account they are empty. */
@@ -28,7 +32,7 @@ const quotaFields = (of?: Usage): FormField[] => mainQuotas.map(({ name, label, 
 /** The quotas that were entered. An unchanged field is left out, so that it does not overwrite the other quotas of its group. */
 const enteredQuotas = (v: Values, of?: Usage): Limits => Object.fromEntries(mainQuotas
   .filter(({ name }) => v.text(name) !== "" && v.number(name) !== of?.[name].limit)
-  .map(({ name, quota }) => [quota, v.number(name)]));
+  .flatMap(({ name, quotas }) => quotas.map((quota) => [quota, v.number(name)])));
 
 const failureText = (f: NotCreated): string => `${f.name}: ${w.outcomes[f.outcome](f.reason)}`;
 
@@ -56,6 +60,7 @@ export const createAccountsForm: Form = {
   fields: [
     { kind: "lines", name: "names", label: w.names, help: w.namesHelp },
     ...quotaFields(),
+    ...runLimitFields(),
     { kind: "text", name: "user", label: w.user, initial: "admin" },
     { kind: "check", name: "reset", label: w.mustReset, initial: true },
   ],
@@ -63,7 +68,7 @@ export const createAccountsForm: Form = {
     const names = parseNames(v.raw("names")), twice = names.find((name, n) => names.indexOf(name) < n);
     if (names.length === 0) throw new Error(w.noNames);
     if (twice !== undefined) throw new Error(w.twice(twice));
-    const options = { quotas: enteredQuotas(v), administrator: v.text("user") || "admin", must_reset: v.checked("reset") };
+    const options = { quotas: enteredQuotas(v), ...enteredRunLimits(v), administrator: v.text("user") || "admin", must_reset: v.checked("reset") };
     const [created, failed] = await createAccounts(names, options, (n) => work.progress(w.creating(n, names.length), n / names.length));
     void cloud.operator();
     const nothingExists = created.length === 0 && failed.every((f) => f.outcome === "refused" || f.outcome === "skipped");

@@ -85,7 +85,8 @@ interface Quota { readonly name: string; readonly limit: number; readonly used?:
 /** What is as good as no limit is shown as none. */
 const endless = 1e9;
 const share = (q: Quota): number => (q.used ?? 0) / q.limit;
-const called = (name: string): string => name.replace(/-/g, " ").replace(/\b(vpc|vpn|cidr|acl|ip|nat|gib|vcpu)(s?)\b/gi, (_, w: string, s: string) => ({ gib: "GiB of", vcpu: "vCPU" }[w] ?? w.toUpperCase()) + s).replace(/^[a-z](?!CPU)/, (c) => c.toUpperCase());
+const totals: Record<string, string> = { "memory-gib": "GiB of memory", "volume-gib": "GiB of all volumes", "snapshot-gib": "GiB of snapshots" };
+const called = (name: string): string => totals[name] ?? name.replace(/-/g, " ").replace(/\b(vpc|vpn|cidr|acl|ip|nat|gib|vcpu)(s?)\b/gi, (_, w: string, s: string) => ({ gib: "GiB of", vcpu: "vCPU" }[w] ?? w.toUpperCase()) + s).replace(/^[a-z](?!CPU)/, (c) => c.toUpperCase());
 
 const Quotas = (): VNode => (
   <>

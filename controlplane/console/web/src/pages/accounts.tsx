@@ -4,6 +4,7 @@ import { listUsage, unlimited, type Quota, type Usage } from "../data/accounts.t
 import { cloud, useCloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { createAccountsForm, quotasForm } from "../forms/accounts.tsx";
+import { runLimitsForm } from "../forms/auto-stop.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Id, Link } from "../parts/cells.tsx";
 import { List, formDeed, type Thing } from "../parts/list.tsx";
@@ -25,9 +26,10 @@ function row(a: Usage, region: string, severalRegions: boolean): Thing {
     id: `${a.id} ${region}`,
     cells: [
       <Called name={name} id={a.id} />, <Id of={a.id} />, ...(severalRegions ? [region] : []),
-      <Link to={fleetLink({ account: a.id })} name={count(a.instances)} />, <Used of={a.vcpus} />, <Used of={a.storage} />, <Used of={a.snapshots} />,
+      <Link to={fleetLink({ account: a.id })} name={count(a.instances)} />, <Used of={a.vcpus} />, <Used of={a.memory} />,
+      <Used of={a.volumes.limit >= unlimited ? a.storage : a.volumes} />, <Used of={a.snapshots} />,
     ],
-    deeds: [formDeed(w.quotas, () => quotasForm(a, region))],
+    deeds: [formDeed(w.quotas, () => quotasForm(a, region)), formDeed(w.autoStop, () => runLimitsForm(a))],
   };
 }
 
@@ -36,7 +38,7 @@ export function Accounts(): VNode {
   const severalRegions = (c.session?.regions.length ?? 0) > 1, t = w.columns;
   const columns = [
     [t.name], [t.id, "p3"], ...(severalRegions ? [[t.region] as const] : []),
-    [t.instances, "num p2"], [t.vcpus, "num"], [t.storage, "num p2"], [t.snapshots, "num p3"],
+    [t.instances, "num p2"], [t.vcpus, "num"], [w.memoryColumn, "num p3"], [t.storage, "num p2"], [t.snapshots, "num p3"],
   ] as const;
   const load = async (region: string): Promise<Thing[]> => (await listUsage(region)).map((a) => row(a, region, severalRegions));
   return (

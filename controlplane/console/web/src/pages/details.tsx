@@ -7,6 +7,7 @@ import { confirm } from "../parts/form.ts";
 import { Part, Wrong, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
+import { AutoStopSetting } from "./auto-stop.tsx";
 import { HardwareSetting, RoleSetting, SizeSetting, UserDataSetting } from "./details-settings.tsx";
 import { DeviceSetting } from "./devices.tsx";
 
@@ -81,6 +82,7 @@ export function Details({ i }: { i: Instance }): VNode {
         <Setting i={i} label={w.name} read={(x) => x.name} write={tag("Name")} />
         <SizeSetting i={i} />
         <HardwareSetting i={i} />
+        <AutoStopSetting i={i} />
         <DeviceSetting i={i} />
         <RoleSetting i={i} />
         <UserDataSetting i={i} />

@@ -13,6 +13,7 @@ import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { sizeWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
+import { AutoStopFields } from "./auto-stop.tsx";
 import { DeviceFields } from "./devices.tsx";
 import { FirstBoot, General, NetworkFields, SizeFields } from "./launch-fields.tsx";
 import { LANFields } from "./launch-lan.tsx";
@@ -133,6 +134,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
           <NetworkFields {...fields}><LANFields {...fields} reload={reload} /></NetworkFields>
           <DeviceFields region={offer.region} chosen={draft.devices} set={(devices) => set({ devices })} />
           <FirstBoot {...fields} />
+          <AutoStopFields value={draft.autoStop} set={(autoStop) => set({ autoStop })} />
         </div>
         <aside class="plan">
           <h2>{w.plan}</h2>

@@ -86,6 +86,8 @@ function Input({ field: f, values, set }: Props): VNode | null {
     case "password":
     case "new-password":
       return <input {...typed} type="password" autocomplete={f.kind === "password" ? "current-password" : "new-password"} />;
+    case "datetime-local":
+      return <input {...typed} type="datetime-local" />;
     case "number":
       return <input {...typed} type="number" min={f.min} max={f.max} step={f.step} />;
     case "file":

@@ -1,0 +1,34 @@
+/** Forms that make an instance, or all instances of an account, stop automatically. */
+import type { Usage } from "../data/accounts.ts";
+import { autoStopOf, setAutoStop, setRunLimits, type RunLimits } from "../data/auto-stop.ts";
+import type { Instance } from "../data/cloud.ts";
+import type { Form, FormField, Values } from "../parts/form.ts";
+import { autoStopWords as w } from "../words/auto-stop.ts";
+
+export const runLimitFields = (runTime = "", idle = ""): FormField[] => [
+  { kind: "text", name: "runTime", label: w.runTime, help: w.runTimeHelp, optional: true, initial: runTime },
+  { kind: "text", name: "idle", label: w.idle, help: w.idleHelp, optional: true, initial: idle },
+];
+
+export const enteredRunLimits = (v: Values): RunLimits => ({ max_run_time: v.text("runTime"), idle_stop: v.text("idle") });
+
+export function autoStopForm(i: Instance): Form {
+  const now = autoStopOf(i);
+  return {
+    action: w.change,
+    text: `${w.atOnce} ${w.protection}`,
+    fields: [
+      { kind: "datetime-local", name: "expires", label: w.expires, help: w.expiresHelp, optional: true, initial: now.expires },
+      ...runLimitFields(now.runTime, now.idle),
+      { kind: "check", name: "terminate", label: w.terminate, initial: now.terminate, when: (v) => v.text("expires") + v.text("runTime") !== "" },
+    ],
+    run: (v) => setAutoStop(i, { expires: v.text("expires"), runTime: v.text("runTime"), idle: v.text("idle"), terminate: v.checked("terminate") }),
+  };
+}
+
+export const runLimitsForm = (account: Usage): Form => ({
+  action: w.change,
+  text: w.ofAccount(account.name || account.id),
+  fields: runLimitFields(account.max_run_time, account.idle_stop),
+  run: (v) => setRunLimits(account.id, enteredRunLimits(v)),
+});

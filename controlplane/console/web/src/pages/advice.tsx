@@ -1,0 +1,49 @@
+/** Resources that cost money but are hardly used. The operator sees those of all accounts. */
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { allAdvice, ownAdvice, type AdviceItem } from "../data/advice.ts";
+import { cloud, useCloud } from "../data/cloud.ts";
+import { Link } from "../parts/cells.tsx";
+import { List, type Thing } from "../parts/list.tsx";
+import { adviceWords as w } from "../words/advice.ts";
+import { CostsFrame } from "./costs-frame.tsx";
+
+/** The page on which the advice can be followed. */
+function pageOf(id: string): string {
+  if (id.startsWith("i-")) return `/instances/${id}`;
+  if (id.startsWith("eipalloc-")) return "/network/addresses";
+  return `/storage?${id.startsWith("vol-") ? "volumes" : "volume-snapshots"}=${id}`;
+}
+
+function Resource({ of }: { of: AdviceItem }): VNode {
+  const name = of.tags?.["Name"] || of.resource;
+  return of.account === cloud.session?.account ? <Link to={pageOf(of.resource)} name={name} /> : <span class="name" title={of.resource}>{name}</span>;
+}
+
+export function AdvicePage(): VNode {
+  const { session } = useCloud(), operator = session?.operator === true, severalRegions = (session?.regions.length ?? 0) > 1, t = w.columns;
+  const [total, setTotal] = useState("");
+  const columns = [
+    [t.resource], ...(operator ? [[t.account, "p2"] as const] : []), ...(severalRegions ? [[t.region, "p3"] as const] : []),
+    [t.advice], [t.saving, "num"],
+  ] as const;
+  const load = async (region: string): Promise<Thing[]> => {
+    const { currency, items } = await (operator ? allAdvice() : ownAdvice(region));
+    const amount = (n: number): string => `${n.toFixed(2)} ${currency}`; // without separators, so that the column sorts by value
+    setTotal(items.length === 0 ? "" : w.total(amount(items.reduce((sum, x) => sum + x.monthly_saving, 0))));
+    return items.map((x) => ({
+      id: x.resource, deeds: [],
+      cells: [
+        <Resource of={x} />, ...(operator ? [x.account_name || x.account] : []), ...(severalRegions ? [x.region] : []),
+        <span class="long">{x.action}. <span class="quiet">{x.evidence}.</span></span>, amount(x.monthly_saving),
+      ],
+    }));
+  };
+  return (
+    <CostsFrame command={operator ? "mica advice" : "aws cost-optimization-hub list-recommendations"}>
+      <p class="quiet">{w.about}</p>
+      <List global title={operator ? w.all : w.own} none={w.none} columns={columns} load={load} more={<span class="quiet">{total}</span>} />
+      <p class="quiet">{w.estimate}</p>
+    </CostsFrame>
+  );
+}
