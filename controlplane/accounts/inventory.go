@@ -1,0 +1,173 @@
+package accounts
+
+import (
+	"iter"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Contents is what the deletion or reset of an account would remove, in all regions.
+type Contents struct {
+	Resources []Count `json:"resources"` // sorted by kind
+	Losses    []Loss  `json:"losses"`
+}
+
+// Count is the number of an account's resources of one kind.
+type Count struct {
+	Kind  string `json:"kind"` // a label, such as "Instances"
+	Count int    `json:"count"`
+}
+
+// Loss is a resource that other accounts use or may use.
+type Loss struct {
+	Resource string   `json:"resource"`
+	Accounts []string `json:"accounts"` // their names, or "all accounts"
+	Effect   string   `json:"effect"`   // a sentence
+}
+
+// Inventory returns what BeginDelete would remove. It is empty for an account that does not exist.
+func Inventory(r store.Reader, account string) Contents { return inventory(r, account, false) }
+
+// ResetInventory returns what BeginReset would remove.
+func ResetInventory(r store.Reader, account string) Contents { return inventory(r, account, true) }
+
+func inventory(r store.Reader, account string, reset bool) Contents {
+	row := store.Accounts.Get(r, account)
+	if row == nil {
+		return Contents{[]Count{}, []Loss{}}
+	}
+	a := *row
+	a.Removal = model.AccountRemoval{Began: time.Now(), Reset: reset}
+	var counts []Count
+	for _, s := range steps {
+		if k, ok := s.(counter); ok {
+			counts = append(counts, k.count(r, &a))
+		}
+	}
+	if !reset {
+		counts = append(counts, usageDays(r, account))
+	}
+	counts = slices.DeleteFunc(counts, func(c Count) bool { return c.Count == 0 })
+	slices.SortFunc(counts, func(x, y Count) int { return strings.Compare(strings.ToLower(x.Kind), strings.ToLower(y.Kind)) })
+
+	l := losses{r: r, account: account, list: []Loss{}}
+	l.addDisks()
+	l.addNetworks()
+	l.addPolicies()
+	return Contents{counts, l.list}
+}
+
+// counter is a step that has a line in the inventory.
+type counter interface {
+	count(store.Reader, *model.Account) Count
+}
+
+func usageDays(r store.Reader, account string) Count {
+	days := map[int64]bool{}
+	for _, t := range []*store.Table[model.UsageDay]{store.UsageDays, store.OpenUsage} {
+		for d := range t.Prefix(r, "id", account) {
+			days[d.Day.Unix()] = true
+		}
+	}
+	return Count{"Usage and cost records (days)", len(days)}
+}
+
+// losses collects what other accounts lose with an account.
+type losses struct {
+	r       store.Reader
+	account string
+	list    []Loss
+}
+
+// add lists a resource if it is public, or if some principals belong to other accounts.
+func (l *losses) add(resource string, public bool, principals []string, effect string) {
+	var names []string
+	for _, principal := range principals {
+		if a := store.Accounts.Get(l.r, accountOf(l.r, principal)); a != nil && a.ID != l.account {
+			names = append(names, a.Name)
+		}
+	}
+	if slices.Sort(names); public {
+		names = []string{"all accounts"}
+	}
+	if len(names) > 0 {
+		l.list = append(l.list, Loss{resource, slices.Compact(names), effect})
+	}
+}
+
+func (l *losses) addDisks() {
+	for i := range store.Images.By(l.r, "account", l.account) {
+		if i.State != lifecycle.ImageDeregistered {
+			l.add(i.ID, i.Public, i.LaunchUsers, "The image can no longer be launched. Existing instances keep working.")
+		}
+	}
+	for s := range store.Snapshots.By(l.r, "account", l.account) {
+		effect := "The snapshot can no longer be used. Existing volumes and copies keep working."
+		if s.KMSKey != "" {
+			effect = "The encrypted snapshot can no longer be read, even by volumes that are still loading from it."
+		}
+		loading := collect(store.Volumes.By(l.r, "loading", s.ID), func(v *model.Volume) string { return v.Account })
+		l.add(s.ID, s.Public, append(loading, s.Users...), effect)
+	}
+}
+
+func (l *losses) addNetworks() {
+	for p := range store.Peerings.By(l.r, "account", l.account) {
+		if p.State == model.PeeringActive || p.State == model.PeeringPending {
+			l.add(p.ID, false, []string{p.Requester.Account, p.Accepter.Account},
+				"The peering connection is deleted, and routes to it become blackholes.")
+		}
+	}
+	for g := range store.SecurityGroups.By(l.r, "account", l.account) {
+		users := collect(store.SecurityRules.By(l.r, "source", g.ID), func(r *model.SecurityRule) string { return r.Account })
+		l.add(g.ID, false, users, "Rules that refer to the security group are deleted.")
+	}
+	for s := range store.VPCEndpointServices.By(l.r, "account", l.account) {
+		users := collect(store.VPCEndpoints.By(l.r, "service", s.ID), func(e *model.VPCEndpoint) string { return e.Account })
+		l.add(s.ID, false, users, "Endpoints for the endpoint service are deleted.")
+	}
+	for z := range store.HostedZones.By(l.r, "account", l.account) {
+		var users []string
+		for _, associated := range z.VPCs {
+			if vpc := store.VPCs.Get(l.r, associated.ID); vpc != nil {
+				users = append(users, vpc.Account)
+			}
+		}
+		l.add(z.ID, false, users, "Names in the private hosted zone no longer resolve.")
+	}
+}
+
+// principalID matches the IDs of accounts, users and roles in a stored policy.
+var principalID = regexp.MustCompile(`\b(\d{12}|(AIDA|AROA)[A-Z0-9]+)\b`)
+
+func principalsIn(policy string) []string { return principalID.FindAllString(policy, -1) }
+
+// addPolicies lists the resources whose policies or grants name other accounts.
+func (l *losses) addPolicies() {
+	for k := range store.KMSKeys.Prefix(l.r, "owner", l.account) {
+		grantees := collect(store.KMSGrants.By(l.r, "key", k.ID), func(g *model.KMSGrant) string { return g.Grantee })
+		l.add("key/"+k.ID, false, append(grantees, principalsIn(k.Policy)...), "Data that is encrypted with the KMS key becomes unreadable.")
+	}
+	for b := range store.Buckets.By(l.r, "account", l.account) {
+		l.add("s3://"+b.Name, b.Public, principalsIn(b.Policy), "The bucket is deleted, including objects that other accounts wrote.")
+	}
+	for s := range store.Secrets.Prefix(l.r, "name", l.account) {
+		l.add("secret:"+s.Name, false, principalsIn(s.Policy), "The secret can no longer be read.")
+	}
+	for role := range identities(model.IAMRole, "").find(l.r, l.account) {
+		l.add("role/"+role.Name, false, principalsIn(role.Role.Trust), "The role can no longer be assumed.")
+	}
+}
+
+func collect[R any](rows iter.Seq[*R], field func(*R) string) (out []string) {
+	for row := range rows {
+		out = append(out, field(row))
+	}
+	return out
+}

@@ -1,0 +1,37 @@
+package lifecycle
+
+import (
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// HostWithRemains returns a host that has not yet confirmed that nothing of an instance's guest is left, or "".
+func HostWithRemains(r store.Reader, i *model.Instance) string {
+	for b := range store.Boots.By(r, "instance", i.ID) {
+		unreleased := (b.Epoch == i.Epoch || b.Migrating()) && b.Phase < model.PhaseReleased && store.Hosts.Get(r, b.Host) != nil
+		if unreleased || b.Phase < model.PhaseEnded || holdsDevices(r, b) {
+			return b.Host
+		}
+	}
+	return ""
+}
+
+// ForgetInstance deletes the rows of a terminated instance without waiting for TerminatedShown. HostWithRemains must have
+// returned "".
+func ForgetInstance(tx *store.Tx, id string) error {
+	_, err := SettleAt(tx, id, tx.Now().Add(TerminatedShown))
+	return err
+}
+
+// deletedAccount replaces the ID of a deleted account in Device.UsedBy, so that the device still waits to be wiped.
+const deletedAccount = "(deleted)"
+
+// ForgetDeviceAccount removes a deleted account from a device's row. A device that was granted to the account is removed.
+func ForgetDeviceAccount(tx *store.Tx, d *model.Device, account string) error {
+	if d.Grant == account {
+		return RemoveDevice(tx, d)
+	}
+	next := *d
+	next.UsedBy = deletedAccount
+	return errorsOf(store.Devices.Put(tx, &next), recountDevices(tx, d.Host))
+}
