@@ -213,6 +213,7 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	}
 	s.mirror(c, "/v1/peer/metrics", &stores.samples.Mirror)
 	s.mirror(c, "/v1/peer/log-events", &stores.logEvents.Mirror)
+	bg.wg.Go(func() { s.sweepRemovedAccounts(c, stores) })
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
 	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })

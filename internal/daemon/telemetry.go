@@ -70,7 +70,7 @@ func (s *serverProcess) openTelemetry(targets *eventbus.Targets) (telemetryStore
 		return func(stream string) int64 { return logs.Oldest(v, stream, time.Now()) }, err
 	}
 	samples := telemetry.OpenMetrics(filepath.Join(s.cfg.DataDir, metricsDir), s.log)
-	samples.Remote = remote
+	samples.Remote, samples.Retention = remote, s.metricRetention
 	logEvents := telemetry.OpenLogs(filepath.Join(s.cfg.DataDir, logEventsDir), s.log, retention)
 	lines := &logs.Writer{Events: logEvents, Metrics: samples, Keys: s.keys, Post: targets.Post, Log: s.log}
 	return telemetryStores{samples, logEvents, lines}, nil

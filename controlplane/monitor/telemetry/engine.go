@@ -71,6 +71,8 @@ const (
 	opEvents                   // log events that the query Text selects
 	opExtents                  // extents of the streams that the filter Text selects
 	opDelete                   // deletes the log events that the filter Text selects
+	opScopes                   // the scopes that have samples before To
+	opErase                    // deletes the samples of the scope Text, except those in [From, To)
 	opCancel                   // cancels the request with the same ID; has no reply
 	opClose                    // writes everything to disk and exits; has no reply
 )
@@ -97,6 +99,7 @@ type reply struct {
 	ID      uint64
 	Series  []packedSeries
 	Metrics []model.Metric
+	Scopes  []string
 	Events  []model.LogEvent
 	Extents map[string]model.LogExtent
 	Err     *engineError

@@ -125,11 +125,19 @@ func (l *Logs) export(ctx context.Context, window string) (encoded []byte, next 
 	return encoded, next, err
 }
 
-// maintain deletes what has expired, and the events of deleted streams, four times a day. Readers leave them out before that.
 func (l *Logs) maintain(ctx context.Context) error {
-	if time.Since(l.swept) < 6*time.Hour {
+	if time.Since(l.swept) < sweepEvery {
 		return nil
 	}
+	err := l.Sweep(ctx)
+	if err == nil {
+		l.swept = time.Now()
+	}
+	return err
+}
+
+// Sweep deletes expired events, and the events of deleted streams. Readers leave them out before that.
+func (l *Logs) Sweep(ctx context.Context) error {
 	streams, err := l.Extents(ctx, "")
 	if err != nil || len(streams) == 0 {
 		return err
@@ -144,7 +152,7 @@ func (l *Logs) maintain(ctx context.Context) error {
 			gone = append(gone, fmt.Sprintf("({stream=%q} %s)", id, during(0, from-1)))
 		}
 	}
-	if l.swept = time.Now(); len(gone) == 0 {
+	if len(gone) == 0 {
 		return nil
 	}
 	_, err = l.read(ctx, opDelete, strings.Join(gone, " or "))

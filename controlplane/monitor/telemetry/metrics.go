@@ -43,7 +43,10 @@ type Metrics struct {
 	Mirror
 	// Remote gets what is put here, and not what is copied from other servers. Nil is none.
 	Remote *Remote
+	// Retention takes account IDs instead of streams. Nil keeps the samples of all accounts.
+	Retention Retention
 
+	swept time.Time
 	now   func() time.Time
 	slots struct {
 		sync.Mutex
@@ -215,8 +218,17 @@ func (m *Metrics) export(ctx context.Context, window string) ([]byte, string, er
 	return b, "", err
 }
 
-// maintain sums up the hours for which no more samples can come.
-func (m *Metrics) maintain(ctx context.Context) error {
+func (m *Metrics) maintain(ctx context.Context) (err error) {
+	if time.Since(m.swept) >= sweepEvery {
+		if err = m.Sweep(ctx); err == nil {
+			m.swept = time.Now()
+		}
+	}
+	return errors.Join(err, m.sumUpHours(ctx))
+}
+
+// sumUpHours sums up the hours for which no more samples can come.
+func (m *Metrics) sumUpHours(ctx context.Context) error {
 	file := filepath.Join(m.dir, "summed-up")
 	text, _ := os.ReadFile(file)
 	next, _ := strconv.ParseInt(string(text), 10, 64) // without it, all is done again

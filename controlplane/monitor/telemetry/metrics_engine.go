@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/VictoriaMetrics/VictoriaMetrics/lib/storage"
@@ -20,6 +21,8 @@ type metricsEngine struct {
 	db   *storage.Storage
 	dir  string
 	tier int
+	// erasing keeps writes out while erase replaces series.
+	erasing sync.RWMutex
 }
 
 func openMetricsEngine(dir string, tier int, keepAll bool) *metricsEngine {
@@ -27,7 +30,7 @@ func openMetricsEngine(dir string, tier int, keepAll bool) *metricsEngine {
 	if keepAll {
 		options.Retention = 0
 	}
-	return &metricsEngine{storage.MustOpenStorage(dir, options), dir, tier}
+	return &metricsEngine{db: storage.MustOpenStorage(dir, options), dir: dir, tier: tier}
 }
 
 func (e *metricsEngine) close() { e.db.MustClose() }
@@ -37,6 +40,8 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 	case opWrite:
 		var b metricBatch
 		if err = decode(q.Batch, &b); err == nil && b.Tier == e.tier { // the journal has the batches of all tiers
+			e.erasing.RLock()
+			defer e.erasing.RUnlock()
 			e.db.AddRows(rows(b.Series), 64)
 		}
 		return r, err
@@ -48,6 +53,10 @@ func (e *metricsEngine) handle(ctx context.Context, q *request) (r reply, err er
 		r.Series = pack(found)
 	case opList:
 		r.Metrics, err = e.list(ctx, labelScope, q.Text, q.From, q.To)
+	case opScopes:
+		r.Scopes, err = e.scopes(ctx, q.To)
+	case opErase:
+		err = e.erase(ctx, q.Text, q.From, q.To)
 	default:
 		return r, fmt.Errorf("the metrics engine has no operation %d", q.Op)
 	}
