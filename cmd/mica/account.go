@@ -17,6 +17,7 @@ func accountCommand() *cobra.Command {
 	c := &cobra.Command{Use: "account", Short: "Manage accounts and their access keys"}
 	c.AddCommand(accountCreateCommand(), accountListCommand(), accountKeyCommand(), accountEndKeyCommand())
 	c.AddCommand(accountAutoStopCommand())
+	c.AddCommand(accountStateCommands()...)
 	return c
 }
 
@@ -70,6 +71,7 @@ func accountListCommand() *cobra.Command {
 				t.AppendRow(table.Row{a.ID, a.Name, a.Created.Format(time.RFC3339), strings.Join(a.AccessKeys, " ")})
 			}
 			t.Render()
+			printAccountStates(cmd.ErrOrStderr(), all)
 			return nil
 		},
 	}

@@ -48,6 +48,7 @@ type AccountView struct {
 	Name       string    `json:"name"`
 	Created    time.Time `json:"created"`
 	AccessKeys []string  `json:"access_keys"` // their ids, sorted
+	AccountStatus
 }
 
 // addAccount makes an account, its credentials, its quotas and what EC2 gives an account to
@@ -147,7 +148,7 @@ func (a *API) accounts(r *http.Request) (any, error) {
 	}
 	out := []AccountView{}
 	for row := range store.Accounts.List(v) {
-		view := AccountView{ID: row.ID, Name: row.Name, Created: row.Created, AccessKeys: []string{}}
+		view := AccountView{ID: row.ID, Name: row.Name, Created: row.Created, AccessKeys: []string{}, AccountStatus: accountStatus(v, row)}
 		for k := range store.AccessKeys.By(v, "account", row.ID) {
 			if !k.Over(time.Now()) {
 				view.AccessKeys = append(view.AccessKeys, k.ID)

@@ -30,6 +30,7 @@ type AccountUsage struct {
 	ID      string    `json:"id"`
 	Name    string    `json:"name"`
 	Created time.Time `json:"created"`
+	AccountStatus
 	// Instances counts all instances that are not terminated.
 	Instances int `json:"instances"`
 	// VCPUs and Storage are the quotas of the instance class and the volume type that are closest to their limits.
@@ -119,7 +120,8 @@ func (a *API) accountUsage(r *http.Request) (any, error) {
 		}
 		named := func(name string) QuotaView { return a.fullest(v, row.ID, region, name, name) }
 		out = append(out, AccountUsage{
-			ID: row.ID, Name: row.Name, Created: row.Created, Instances: instances[model.Owned{Account: row.ID, Region: region}],
+			AccountStatus: accountStatus(v, row),
+			ID:            row.ID, Name: row.Name, Created: row.Created, Instances: instances[model.Owned{Account: row.ID, Region: region}],
 			VCPUs:     a.fullest(v, row.ID, region, "vcpus-*", "vcpus-standard"),
 			Storage:   a.fullest(v, row.ID, region, "gib-*", "gib-gp3"),
 			Snapshots: named("snapshots-per-region"), SnapshotSize: named("snapshot-gib"), Volumes: named("volume-gib"),

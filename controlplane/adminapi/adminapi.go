@@ -143,6 +143,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/access/findings", answer(a.accessFindings))
 	handle("POST /v1/accounts/{account}/key", answer(a.replaceKey))
 	handle("DELETE /v1/keys/{key}", answer(a.removeKey))
+	a.registerAccountStates(handle)
 	a.registerHosts(handle)
 	a.registerPrices(handle)
 	a.registerDevices(handle)

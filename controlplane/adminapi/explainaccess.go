@@ -2,10 +2,13 @@ package adminapi
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 )
 
 // explainAccess says which statement decides somebody's call. The query has who, action, resource, and given as
@@ -32,5 +35,8 @@ func (a *API) accessFindings(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append([]kit.Finding{}, a.AccessFindings(r.Context(), v)...), nil
+	return slices.DeleteFunc(append([]kit.Finding{}, a.AccessFindings(r.Context(), v)...), func(f kit.Finding) bool {
+		resource, _ := arn.Parse(f.Resource)
+		return store.Accounts.Get(v, resource.Account).Locked() // its resources are meant not to act
+	}), nil
 }
