@@ -99,6 +99,7 @@ func New(c Config) (*Server, error) {
 	rebalancer := &rebalance.Rebalancer{Hosts: c.Hosts, Placement: c.Placement}
 	loops.Services = append(append(loops.Services, cpumodel.Loop(), tunnels.Loop(), ledger.Loop(c.Hosts.Lease)), rebalancer.Loops()...)
 	loops.Services = append(loops.Services, (&healthcheck.Checker{Reach: c.HealthCheckReach}).Loop())
+	loops.Services = append(loops.Services, services.Remover(c.Services).Loop())
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}
 	return s, nil

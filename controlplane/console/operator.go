@@ -66,6 +66,8 @@ var operatorRoutes = []string{
 	"GET advice", "PUT accounts/*/run-limits",
 	"GET encryption", "PUT encryption",
 	"GET instances", "GET instances/*/outside-ipv6", "GET fleet", "POST instances/*/migrate",
+	"GET accounts/*/contents", "POST accounts/*/suspend", "POST accounts/*/resume", "POST accounts/*/stop",
+	"POST accounts/*/reset", "POST accounts/*/delete",
 	"GET lans", "POST lans", "POST lans/*/change", "POST lans/*/remove",
 	"GET accounts/usage", "POST accounts", "GET quotas", "PUT accounts/*/quotas",
 	"GET backups/summary", "GET backups/*/contents", "PUT backups/schedule", "DELETE backups",

@@ -15,9 +15,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/useragent"
 )
@@ -58,6 +60,9 @@ func (c *Console) open(ctx context.Context, t auth.Temporary) *session {
 		return nil
 	}
 	if subtle.ConstantTimeCompare([]byte(t.Secret), []byte(key.Secret)) != 1 { // a presigned URL reveals the access key and the token
+		return nil
+	}
+	if store.Accounts.Get(c.cfg.DB.Stale(), key.Account).Locked() {
 		return nil
 	}
 	s := &session{Temporary: t, Account: key.Account, User: key.UserID, Ends: key.Session.Ends}
@@ -122,9 +127,7 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 	if in.Password != "" {
 		who, err := c.cfg.SignIn(r.Context(), in.Login)
 		if err != nil {
-			e := apierr.From(err)
-			w.WriteHeader(e.Status)
-			answer(w, map[string]string{"code": e.Code, "message": e.Message})
+			refuseSignIn(w, err)
 			return
 		}
 		c.enter(w, r, who.Account, who.User, *who.Session)
@@ -157,6 +160,13 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	c.enter(w, r, proven.Account, proven.UserID, *proven.Session) // it ends with the key that it was made by
+}
+
+// refuseSignIn answers with an error that the sign-in page shows.
+func refuseSignIn(w http.ResponseWriter, err error) {
+	e := apierr.From(err)
+	w.WriteHeader(e.Status)
+	answer(w, map[string]string{"code": e.Code, "message": e.Message})
 }
 
 // prove has STS give out credentials, as any client does, and reads them into proof. What keeps it from that is the answer.
@@ -202,6 +212,10 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 
 // begin lists a session, and gives it to the browser.
 func (c *Console) begin(w http.ResponseWriter, r *http.Request, s *session) {
+	if err := accounts.Refusal(c.cfg.DB.Stale(), s.Account); err != nil {
+		refuseSignIn(w, err)
+		return
+	}
 	from, _, _ := net.SplitHostPort(r.RemoteAddr)
 	if err := c.keep(r.Context(), model.ConsoleSession{ID: s.AccessKey, Account: s.Account, User: s.User, Issued: c.cfg.Now(), Ends: s.Ends, From: from, Agent: r.UserAgent()[:min(len(r.UserAgent()), 256)]}); err != nil {
 		c.cfg.Log.Warn("failed to record a web console session", "account", s.Account, "user", s.User, "err", err)

@@ -144,6 +144,9 @@ func SessionsFrom(db store.DB) Sessions {
 		if err := json.Unmarshal(plain, &s); err != nil || s.AccessKey != accessKey {
 			return nil, err
 		}
+		if store.Accounts.Get(db.Stale(), s.Account) == nil { // a token outlives a deleted account
+			return nil, nil
+		}
 		if console := store.ConsoleSessions.Get(db.Stale(), accessKey); console != nil && console.Ended {
 			return nil, nil
 		}

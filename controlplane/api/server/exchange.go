@@ -302,7 +302,11 @@ func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.In
 	var out wire.Output
 	var made string
 	err := c.s.db.Update(ctx, meta, func(tx *store.Tx) (err error) {
-		if references(tx) != references(authorized) {
+		account := store.Accounts.Get(tx, c.who.Account)
+		if account == nil && store.Accounts.Get(authorized, c.who.Account) != nil { // it was deleted meanwhile
+			return auth.Unknown(c.who.Service)
+		}
+		if account.Locked() || references(tx) != references(authorized) {
 			if err := c.authorize(ctx, tx.View, in); err != nil {
 				return err
 			}

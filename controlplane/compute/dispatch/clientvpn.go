@@ -10,13 +10,13 @@ import (
 )
 
 // clientVPN describes the server of a target network, and needs the flow logs of its interface. It returns nil for other
-// boxes, and for a target network that is being removed.
+// boxes, for a target network that is being removed, and for a suspended account.
 func (a *assigner) clientVPN(node *model.NATGateway, n *model.Interface) *agentpb.ClientVPN {
 	if node.ClientVPN == "" || !works(node) {
 		return nil
 	}
 	e := store.ClientVPNEndpoints.Get(a.r, node.ClientVPN)
-	if e == nil {
+	if e == nil || store.Accounts.Get(a.r, e.Account).Locked() {
 		return nil
 	}
 	a.flowLogsOf(n)

@@ -78,6 +78,9 @@ func (r *Runner) Do(ctx context.Context, db store.DB, id string, now time.Time) 
 		if g == nil {
 			return 0, nil
 		}
+		if store.Accounts.Get(db.Stale(), g.Account).Locked() {
+			return time.Minute, nil
+		}
 		steps, again := rules.Next(g, now)
 		if len(steps) == 0 {
 			if again.IsZero() {

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -23,6 +24,9 @@ func (a *API) lookupEvents(c *action.Call, in *cloudtrail.LookupEventsRequest) (
 	}
 	if in.StartTime != nil {
 		q.After = in.StartTime.UnixNano()
+	}
+	if account := store.Accounts.Get(c, c.Account); account != nil && !account.LastReset.IsZero() {
+		q.After = max(q.After, account.LastReset.UnixNano())
 	}
 	if in.EndTime != nil {
 		q.Before = in.EndTime.Add(time.Second).UnixNano() // CloudTrail counts in seconds

@@ -133,7 +133,8 @@ func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *Instanc
 		return nil
 	}
 	r := ptr.Val(store.SpotRequests.Get(c, i.Spot.Request))
-	if !r.Persistent || r.State == model.SpotCancelled {
+	byOperator := r.State == model.SpotDisabled && r.Instance == i.ID // only the operator can stop the instance of a one-time request
+	if !r.Persistent && !byOperator || r.State == model.SpotCancelled {
 		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
 	}
 	if _, err := a.spareRoom(c, &r, instanceType, []string{i.Zone}, 1); err != nil {

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -45,6 +46,9 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 		return auth.Unknown(c.Identity.Service)
 	}
 	if err := stands(c); err != nil {
+		return err
+	}
+	if err := accounts.Refusal(c, c.Identity.Account); err != nil {
 		return err
 	}
 	if s := c.Identity.Session; s != nil && s.Federated != "" && want.Action != "sts:GetCallerIdentity" && (strings.HasPrefix(want.Action, "iam:") || strings.HasPrefix(want.Action, "sts:")) {

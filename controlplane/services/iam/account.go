@@ -80,7 +80,7 @@ func createAlias(c *action.Call, in *iam.CreateAccountAliasRequest) (*iam.Create
 	if owner := accountname.Resolve(c, *in.AccountAlias); owner != "" && owner != c.Account { // it would capture that account's sign-ins
 		return nil, exists("The account alias %s already exists.", *in.AccountAlias)
 	}
-	err := accounts.change(c, c.Account, func(a *model.Account) error {
+	err := accountRows.change(c, c.Account, func(a *model.Account) error {
 		a.Alias = *in.AccountAlias
 		return nil
 	})

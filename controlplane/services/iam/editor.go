@@ -16,8 +16,8 @@ type editor[R any] struct {
 }
 
 var (
-	accounts   = editor[model.Account]{table: store.Accounts, find: findAccount}
-	mfaDevices = editor[model.MFADevice]{
+	accountRows = editor[model.Account]{table: store.Accounts, find: findAccount}
+	mfaDevices  = editor[model.MFADevice]{
 		table: store.MFADevices, find: findDevice,
 		tags: func(d *model.MFADevice) (string, *model.Tags) { return d.ID, &d.Tags },
 	}

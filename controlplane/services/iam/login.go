@@ -255,7 +255,7 @@ func setPasswordPolicy(c *action.Call, p model.PasswordPolicy) error {
 	if !c.Knows(2) {
 		return store.ErrUpgrading
 	}
-	return accounts.change(c, c.Account, func(a *model.Account) error {
+	return accountRows.change(c, c.Account, func(a *model.Account) error {
 		a.Passwords = p
 		return nil
 	})

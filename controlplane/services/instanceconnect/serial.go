@@ -45,7 +45,7 @@ func (s *SerialConsole) allowed(ctx context.Context, instance string, key ssh.Pu
 		return err
 	}
 	i := store.Instances.Get(v, instance)
-	if i == nil || !store.Accounts.Get(v, i.Account).SerialConsole(i.Region) {
+	if i == nil || store.Accounts.Get(v, i.Account).Locked() || !store.Accounts.Get(v, i.Account).SerialConsole(i.Region) {
 		return errNoKey
 	}
 	line := strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key)))

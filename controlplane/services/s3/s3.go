@@ -89,6 +89,9 @@ func Find(c *action.Call, name, expectedOwner *string) (*model.Bucket, error) {
 	if b == nil {
 		return nil, errNoSuchBucket
 	}
+	if b.Account != c.Account && store.Accounts.Get(c, b.Account).Locked() { // the owner gets the reason from Authorize
+		return nil, apierr.WithStatus(http.StatusForbidden, "AllAccessDisabled", "All access to this bucket has been disabled.")
+	}
 	if expectedOwner != nil && *expectedOwner != b.Account {
 		return nil, denied("The bucket does not belong to the expected account.")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -110,6 +111,9 @@ func issue(c *action.Call, who action.Identity, seconds int64, most int) (*sts.C
 	if seconds < leastSession || seconds > int64(most) {
 		return nil, invalid("The requested DurationSeconds %d is out of range. "+
 			"It must be between %d and %d for this session.", seconds, leastSession, most)
+	}
+	if store.Accounts.Get(c, who.Account).Locked() { // the caller may be in another account
+		return nil, apierr.WithStatus(403, "AccessDenied", "The role cannot be assumed, because its account is not active.")
 	}
 	s := *who.Session
 	s.Ends = s.Issued.Add(time.Duration(seconds) * time.Second)
