@@ -85,7 +85,8 @@ func describeWait(h *model.Host, what string, strays bool) string {
 		return fmt.Sprintf("Host %s is down, and still has %s. Start the host, or run `mica host remove --lost %[1]s` if it is "+
 			"permanently lost.", h.Name, what)
 	case strays:
-		return fmt.Sprintf("Host %s still has %s. Run `mica doctor` to see how to end unknown guests.", h.Name, what)
+		return fmt.Sprintf("Host %s still has %s. Run `mica instance end ID` for each unknown guest that `mica doctor` lists.",
+			h.Name, what)
 	}
 	return fmt.Sprintf("Host %s is removing %s.", h.Name, what)
 }
