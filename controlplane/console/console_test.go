@@ -160,6 +160,9 @@ func TestSessionsEnd(t *testing.T) {
 	c := New(Config{DB: db, Regions: []string{"r"}, Until: t.Context(), Log: slog.New(slog.DiscardHandler)})
 	var key *auth.Temporary
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) (err error) {
+		if err := store.Accounts.Put(tx, &model.Account{ID: "000000000001"}); err != nil {
+			return err
+		}
 		key, err = auth.NewSession(tx, "000000000001", "amy", action.Session{Ends: time.Now().Add(time.Hour)})
 		return err
 	})
@@ -192,6 +195,9 @@ func TestLiveIsForWhoMayLook(t *testing.T) {
 	db := store.NewMemory()
 	var key *auth.Temporary
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) (err error) {
+		if err := store.Accounts.Put(tx, &model.Account{ID: "000000000001"}); err != nil {
+			return err
+		}
 		key, err = auth.NewSession(tx, "000000000001", "amy", action.Session{Ends: time.Now().Add(time.Hour)})
 		return err
 	})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
@@ -16,6 +17,9 @@ func TestSessions(t *testing.T) {
 	give := func(account string) (out *Temporary) {
 		t.Helper()
 		if err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) (err error) {
+			if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
+				return err
+			}
 			out, err = NewSession(tx, account, "", action.Session{Role: "AROA1", RoleName: "deploy", Name: "s1", Ends: noon.Add(time.Hour), Policies: []string{"p"}})
 			return err
 		}); err != nil {
