@@ -133,7 +133,7 @@ func (a *API) spotAgain(c *action.Call, i *model.Instance, instanceType *Instanc
 		return nil
 	}
 	r := ptr.Val(store.SpotRequests.Get(c, i.Spot.Request))
-	byOperator := r.State == model.SpotDisabled && r.Instance == i.ID // only the operator can stop the instance of a one-time request
+	byOperator := r.State == model.SpotDisabled && r.Instance == i.ID // users cannot stop a one-time request's instance
 	if !r.Persistent && !byOperator || r.State == model.SpotCancelled {
 		return apierr.New("IncorrectSpotRequestState", "You can't start the Spot Instance '%s' because its request is not persistent, or was cancelled.", i.ID)
 	}

@@ -18,6 +18,9 @@ func cloud(t *testing.T) *store.Memory {
 	t.Helper()
 	db := store.NewMemory()
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
+		if err := store.Accounts.Put(tx, &model.Account{ID: account}); err != nil {
+			return err
+		}
 		if err := store.Identities.Put(tx, &model.Identity{ID: "AIDAADA", Account: account, Kind: model.IAMUser, Name: "ada", Path: "/ops/"}); err != nil {
 			return err
 		}
