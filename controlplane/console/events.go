@@ -138,6 +138,8 @@ var others = []func(store.Write) string{
 	accountOf(store.DNSHealthChecks, func(r *model.DNSHealthCheck) string { return r.Account }),
 	accountOf(store.ScalingGroups, func(r *model.ScalingGroup) string { return r.Account }),
 	accountOf(store.Buckets, func(r *model.Bucket) string { return r.Account }),
+	accountOf(store.ExperimentTemplates, func(r *model.ExperimentTemplate) string { return r.Account }),
+	accountOf(store.Experiments, func(r *model.Experiment) string { return r.Account }),
 	accountOf(store.Secrets, func(r *model.Secret) string { return r.Account }),
 	accountOf(store.Alarms, func(r *model.Alarm) string { return r.Account }),
 	accountOf(store.Dashboards, func(r *model.Dashboard) string { return r.Account }),

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/elbv2"
 	"github.com/micacloud/mica/controlplane/services/eventbridge"
+	"github.com/micacloud/mica/controlplane/services/fis"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -60,6 +61,7 @@ func New(c Config) *kit.Env {
 		ec2.With(c.EC2),
 		elbv2.With(c.EC2.Regions, c.EC2.PublicPool),
 		eventbridge.New,
+		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
 		instanceconnect.New,
 		kms.New,

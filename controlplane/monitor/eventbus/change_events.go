@@ -33,6 +33,9 @@ func changeEvents(tx *store.Tx) (out []*model.Event) {
 		case *model.BackupPlan:
 			before, _ := c.Before.(*model.BackupPlan)
 			out = append(out, ofBackups(tx.Now(), before, after)...)
+		case *model.Experiment:
+			before, _ := c.Before.(*model.Experiment)
+			out = append(out, ofExperiment(tx.Now(), before, after)...)
 		case *model.Alarm:
 			if before, _ := c.Before.(*model.Alarm); before != nil && before.State != after.State {
 				out = append(out, ofAlarm(tx.Now(), before, after))

@@ -9,7 +9,7 @@ const (
 	keeperDevice = "arn:aws:iam::" + account + ":mfa/keeper"
 	keeperIssuer = "arn:aws:iam::" + account + ":oidc-provider/keeper.example"
 	allowAll     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"*","Resource":"*"}}`
-	trustEC2     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":["ec2.amazonaws.com","dlm.amazonaws.com","spotfleet.amazonaws.com"]},"Action":"sts:AssumeRole"}}`
+	trustEC2     = `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Principal":{"Service":["ec2.amazonaws.com","dlm.amazonaws.com","fis.amazonaws.com","spotfleet.amazonaws.com"]},"Action":"sts:AssumeRole"}}`
 )
 
 var accessThings = []Request{

@@ -165,6 +165,11 @@ func TestLaws(t *testing.T) {
 				{"PutScalingPolicy", "AutoScalingGroupName=fleet&PolicyName=more&AdjustmentType=ChangeInCapacity&ScalingAdjustment=1"},
 				{"PutLifecycleHook", "AutoScalingGroupName=fleet&LifecycleHookName=wait&LifecycleTransition=autoscaling:EC2_INSTANCE_LAUNCHING"},
 			},
+			"fis": {
+				{"CreateExperimentTemplate", `{"clientToken": "first", "description": "wait", "roleArn": "` + caretaker + `", "tags": {"team": "a"},
+					"stopConditions": [{"source": "none"}], "actions": {"wait": {"actionId": "aws:fis:wait", "parameters": {"duration": "PT1M"}}}}`},
+				{"StartExperiment", `{"clientToken": "second", "experimentTemplateId": "{fis.experimentTemplateId}"}`},
+			},
 			"kms": {
 				{"CreateKey", `{"Tags": [{"TagKey": "team", "TagValue": "a"}]}`},
 				{"CreateAlias", `{"AliasName": "alias/app", "TargetKeyId": "` + KMSKey + `"}`},
@@ -248,6 +253,12 @@ func plausible(v store.View) map[string]string {
 	out["tagging.ResourceARNList"] = caretaker
 	for x := range store.Secrets.List(v) {
 		out["SecretId"], out["SecretIdList"] = x.ID, x.ID
+	}
+	for x := range store.ExperimentTemplates.List(v) {
+		out["fis.experimentTemplateId"], out["fis.id"], out["fis.resourceArn"], out["fis.roleArn"] = x.ID, x.ID, x.ARN(), caretaker
+	}
+	for x := range store.Experiments.List(v) {
+		out["fis.experimentId"] = x.ID
 	}
 	for x := range store.Topics.List(v) {
 		out["sns.TopicArn"], out["sns.ResourceArn"] = x.ID, x.ID

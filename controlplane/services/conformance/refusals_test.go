@@ -31,6 +31,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"ec2":                  {"CreateVolume", "VolumeType=tape", "InvalidParameterValue"},
 		"elasticloadbalancing": {"CreateTargetGroup", "Name=a&Port=70000", "ValidationError"},
 		"events":               {"ListRules", `{"Limit": 101}`, "ValidationException"},
+		"fis":                  {"ListExperiments", `{"maxResults": 101}`, "ValidationException"},
 		"iam":                  {"CreateUser", "UserName=" + long, "ValidationError"},
 		"instanceconnect":      {"SendSSHPublicKey", `{"InstanceId": "i"}`, "InvalidArgsException"},
 		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},

@@ -43,6 +43,7 @@ var managedPolicies = []kit.Policy{
 				"cloudtrail:Describe*", "cloudtrail:Get*", "cloudtrail:List*", "cloudtrail:LookupEvents", "servicequotas:Get*",
 				"servicequotas:List*", "sns:Get*", "sns:List*", "dlm:Get*", "dlm:List*", "route53:Get*", "route53:List*",
 				"cost-optimization-hub:Get*", "cost-optimization-hub:List*",
+				"fis:Get*", "fis:List*",
 				"s3:Get*", "s3:List*",
 				"budgets:ViewBudget", "budgets:ListTagsForResource", "ce:Get*", "ce:List*",
 				"route53:Test*", "secretsmanager:Describe*", "secretsmanager:GetResourcePolicy", "secretsmanager:List*", "tag:Get*",

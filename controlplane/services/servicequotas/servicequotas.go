@@ -71,6 +71,7 @@ var serviceNames = map[string]string{
 	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
 	"route53":        "Amazon Route 53",
 	"s3":             "Amazon Simple Storage Service (Amazon S3)",
+	"fis":            "AWS Fault Injection Service",
 	"secretsmanager": "AWS Secrets Manager",
 	"ssm":            "AWS Systems Manager",
 	"vpc":            "Amazon Virtual Private Cloud (Amazon VPC)",

@@ -64,6 +64,12 @@ func (a *API) deleteNetworkACL(c *action.Call, in *gen.DeleteNetworkAclRequest) 
 	case len(n.Subnets) > 0:
 		return nil, apierr.New("DependencyViolation", "The networkAcl '%s' has dependencies and cannot be deleted.", n.ID)
 	}
+	for f := range store.Faults.By(c, "account", c.Account) {
+		if f.OriginalACL == n.ID && ptr.Val(store.NetworkACLs.Get(c, f.BlockingACL)).Subnets[f.Resource] != "" {
+			return nil, apierr.New("DependencyViolation",
+				"The networkAcl '%s' cannot be deleted, because the experiment %s will give it back to %s.", n.ID, f.Experiment, f.Resource)
+		}
+	}
 	return &gen.DeleteNetworkAclResult{}, store.NetworkACLs.Delete(c.Tx, n.ID)
 }
 

@@ -1,0 +1,94 @@
+package fis
+
+import (
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/arn"
+)
+
+var tagRule = kit.TagRule{Invalid: codeInvalid}
+
+// taggable is a kit.Taggable of any row type.
+type taggable interface {
+	Change(c *action.Call, id string, in wire.Input) error
+	Get(c *action.Call, id string) (model.Tags, error)
+}
+
+var (
+	templateTags = kit.Taggable[model.ExperimentTemplate]{
+		Rule: tagRule, Table: store.ExperimentTemplates, Find: findTemplate,
+		Tags: func(t *model.ExperimentTemplate) *model.Tags { return &t.Tags },
+	}
+	experimentTags = kit.Taggable[model.Experiment]{
+		Rule: tagRule, Table: store.Experiments, Find: findExperiment,
+		Tags: func(e *model.Experiment) *model.Tags { return &e.Tags },
+	}
+)
+
+// tagged returns the kind and the ID of the resource with an ARN. A bare ID is refused, because policies would not match it.
+func tagged(c *action.Call, resource string) (taggable, string, error) {
+	if id, ok := strings.CutPrefix(resource, c.ARN(service, "experiment/")); ok {
+		return experimentTags, id, nil
+	}
+	if id, ok := strings.CutPrefix(resource, c.ARN(service, "experiment-template/")); ok {
+		return templateTags, id, nil
+	}
+	return nil, "", notFound("experiment or template with the ARN", resource)
+}
+
+func changeTags(c *action.Call, resource string, in wire.Input) error {
+	kind, id, err := tagged(c, resource)
+	if err != nil {
+		return err
+	}
+	return kind.Change(c, id, in)
+}
+
+func readTags(c *action.Call, resource string) (model.Tags, error) {
+	kind, id, err := tagged(c, resource)
+	if err != nil {
+		return nil, err
+	}
+	return kind.Get(c, id)
+}
+
+func tagResource(c *action.Call, in *fis.TagResourceRequest) (*fis.TagResourceResponse, error) {
+	return nil, changeTags(c, *in.ResourceArn, in)
+}
+
+func untagResource(c *action.Call, in *fis.UntagResourceRequest) (*fis.UntagResourceResponse, error) {
+	return nil, changeTags(c, *in.ResourceArn, in)
+}
+
+func listTags(c *action.Call, in *fis.ListTagsForResourceRequest) (*fis.ListTagsForResourceResponse, error) {
+	tags, err := readTags(c, *in.ResourceArn)
+	return &fis.ListTagsForResourceResponse{Tags: tags}, err
+}
+
+func tagsOf(c *action.Call, resource arn.ARN) model.Tags {
+	tags, _ := readTags(c, resource.String()) // the handler reports a missing resource
+	return tags
+}
+
+var tagIndex = kit.TagIndex{
+	List: func(c *action.Call, all kit.Tagged) {
+		for _, t := range ownTemplates(c) {
+			all[t.ARN()] = t.Tags
+		}
+		for _, e := range ownExperiments(c) {
+			all[e.ARN()] = e.Tags
+		}
+	},
+	Tag: func(t kit.TagTarget, tags model.Tags) error {
+		return t.Run("fis:TagResource", &fis.TagResourceRequest{ResourceArn: &t.ARN, Tags: tags})
+	},
+	Untag: func(t kit.TagTarget, keys []string) error {
+		return t.Run("fis:UntagResource", &fis.UntagResourceRequest{ResourceArn: &t.ARN, TagKeys: keys})
+	},
+}
