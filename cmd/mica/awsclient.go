@@ -92,10 +92,14 @@ func (c *awsClient) once(ctx context.Context, service, method, path string, head
 	return nil, nil, errRefused{refusal(answer.StatusCode, out)}
 }
 
-// refusal returns an error response as an *apierr.Error, if it has EC2's form or that of the JSON protocol.
+// refusal returns an error response as an *apierr.Error, if it has EC2's form or that of the Query or JSON protocol.
 func refusal(status int, body []byte) error {
 	if e := apierr.FromResponse(status, body); e != nil {
 		return e
+	}
+	var query struct{ Error struct{ Code, Message string } }
+	if xml.Unmarshal(body, &query) == nil && query.Error.Code != "" {
+		return &apierr.Error{Code: query.Error.Code, Message: query.Error.Message, Status: status}
 	}
 	var e struct {
 		Code    string `json:"__type"`

@@ -22,6 +22,7 @@ var argumentSources = map[string]nameSource{
 	"EXERCISE[/STEP]": courseNames,
 
 	"NAME|ID": instanceNames, "HOST": hostNames, "ACCOUNT": accountNames, "IMAGE": imageNames, "AMI": imageIDs,
+	"TEMPLATE": experimentTemplateNames, "EXPERIMENT": experimentIDs,
 }
 
 // commandSources takes precedence over argumentSources.

@@ -13,7 +13,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Images and access", "image aws-config console-login vpn account quota"},
 	{"Operate the cloud", "host lan instance rebalance encryption cluster token backup mail"},
 	{"Costs", "price offering advice"},
-	{"Troubleshoot", "doctor explain events log"},
+	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
 	{otherGroup, "course version"},
 }

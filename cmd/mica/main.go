@@ -56,7 +56,7 @@ func root() *cobra.Command {
 	c.AddCommand(usageCommand(), budgetCommand())
 	c.AddCommand(courseCommand())
 	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), vpnCommand(), eventsCommand(), mailCommand())
-	c.AddCommand(passwordCommand(), execCommand())
+	c.AddCommand(passwordCommand(), execCommand(), experimentCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
 	c.AddCommand(priceCommand(), offeringCommand())
 	c.AddCommand(cdCommand(), hardwareCommand(), autoStopCommand(), adviceCommand())
