@@ -98,5 +98,5 @@ const showsInstances = /^\/($|instances|network|find)/;
 const places = { h: "/", i: "/instances", n: "/network", o: "/hosts", l: "/learn" } as const;
 
 /** Places that a phone has on its home page, as its navigation has no room for them. */
-const further = ["storage", "buckets", "images", "scaling", "commands", "monitoring", "access", "secrets", "tags", "costs"] as const, last = ["account", "learn"] as const;
+const further = ["storage", "buckets", "images", "scaling", "commands", "monitoring", "experiments", "access", "secrets", "tags", "costs"] as const, last = ["account", "learn"] as const;
 const operatorPlaces = ["backups", "accounts"] as const;

@@ -29,6 +29,7 @@ function Page(): VNode {
   if (place === "images") return <Later key={place} load={async () => (await import("./pages/images.tsx")).Images} with={{}} />;
   if (place === "access" && (id === "users" || id === "roles") && tab !== "") return <Later key={`${id} ${tab}`} load={async () => (await import("./pages/identity.tsx")).Identity} with={{ kind: id, name: decodeURIComponent(tab) }} />;
   if (place === "access") return <Later key={place} load={async () => (await import("./pages/access.tsx")).Access} with={{}} />;
+  if (place === "experiments") return <Later key={place} load={async () => (await import("./pages/experiments.tsx")).Experiments} with={{ region: id }} />;
   if (place === "secrets") return <Later key={place} load={async () => (await import("./pages/secrets.tsx")).Secrets} with={{ region: id }} />;
   if (place === "tags") return <Later key={place} load={async () => (await import("./pages/tags.tsx")).Tags} with={{}} />;
   if (place === "launch") return <Later key={place} load={async () => (await import("./pages/launch.tsx")).Launch} with={{}} />;

@@ -27,7 +27,7 @@ const some = (names: readonly string[]): string => `${names.slice(0, 3).join(", 
 export const states = { running: "running", pending: "starting", stopping: "stopping", stopped: "stopped", moving: "migrating", failed: "failed", terminated: "terminated" } as const;
 
 export const words = {
-  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", buckets: "Buckets", images: "Images", scaling: "Scaling", commands: "Commands", monitoring: "Monitoring", access: "Access", secrets: "Secrets", tags: "Tags", costs: "Costs", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
+  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", buckets: "Buckets", images: "Images", scaling: "Scaling", commands: "Commands", monitoring: "Monitoring", experiments: "Experiments", access: "Access", secrets: "Secrets", tags: "Tags", costs: "Costs", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
   find: "Search by name, ID or tag",
   launch: "Launch",
   same: "Equivalent command",
@@ -148,6 +148,7 @@ export const words = {
       "/costs/budgets": ["Create a budget", "spending limit alert"],
       "/access": ["Create a user, role or access key", "iam policy check permissions key pair"],
       "/buckets": ["Store files in a bucket", "s3 object download"],
+      "/experiments": ["Run a fault experiment", "chaos FIS injection"],
       "/secrets": ["Store or read a secret", "token credentials"],
       "/tags": ["Find resources by tag", "editor label clean up"],
       "/account/security": ["Change your password or MFA", "two-factor authenticator"],

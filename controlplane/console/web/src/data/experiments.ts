@@ -1,0 +1,105 @@
+/** Calls of the Fault Injection Service. */
+import type { Work } from "../parts/form.ts";
+import { experimentWords as w } from "../words/experiments.ts";
+import { done, failure, send } from "./api.ts";
+import { callIAM, hasCode, policyDocument } from "./iam.ts";
+
+export interface State { readonly status: string; readonly reason?: string }
+
+export interface Action {
+  readonly actionId: string;
+  readonly parameters?: Readonly<Record<string, string>>;
+  readonly targets?: Readonly<Record<string, string>>;
+}
+
+export interface TemplateSummary {
+  readonly id: string;
+  readonly description: string;
+  readonly lastUpdateTime: number;
+  readonly tags?: Readonly<Record<string, string>>;
+}
+
+export interface Template extends TemplateSummary { readonly actions: Readonly<Record<string, Action>> }
+
+export interface ExperimentSummary {
+  readonly id: string;
+  readonly experimentTemplateId: string;
+  readonly state: State;
+  readonly creationTime: number;
+  readonly experimentOptions: { readonly actionsMode: string };
+}
+
+export interface Experiment extends ExperimentSummary {
+  readonly roleArn: string;
+  readonly endTime?: number;
+  readonly stopConditions: readonly { readonly value?: string }[];
+  readonly actions: Readonly<Record<string, Action & { readonly state: State; readonly startTime?: number }>>;
+}
+
+export interface ResolvedTarget { readonly targetName: string; readonly targetInformation: { readonly arn: string } }
+
+export async function fis<T>(region: string, method: string, path: string, body?: object): Promise<T> {
+  const headers = { "Content-Type": "application/json", "X-Mica-Method": method };
+  const answer = await send(`api/${region}/fis/${path}`, { method: "POST", headers, body: body === undefined ? "" : JSON.stringify(body) });
+  if (!answer.ok) throw await failure(answer);
+  return (await answer.json()) as T;
+}
+
+/** Returns all pages of a list. The last part of the path is also the name of the response's member. */
+export async function listAll<T>(region: string, path: string): Promise<T[]> {
+  const all: T[] = [];
+  for (let query = ""; ; ) {
+    const page = await fis<Record<string, unknown>>(region, "GET", path + query), token = page["nextToken"];
+    all.push(...(page[path.slice(path.lastIndexOf("/") + 1)] as T[]));
+    if (typeof token !== "string") return all;
+    query = `?nextToken=${encodeURIComponent(token)}`;
+  }
+}
+
+const clientToken = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+export const nameOf = (t: TemplateSummary): string => t.tags?.["Name"] || t.id;
+
+export const getTemplate = async (region: string, id: string): Promise<Template> =>
+  (await fis<{ experimentTemplate: Template }>(region, "GET", `experimentTemplates/${id}`)).experimentTemplate;
+
+export const saveTemplate = (region: string, template: object): Promise<unknown> =>
+  fis(region, "POST", "experimentTemplates", { ...template, clientToken: clientToken() });
+
+export const pageOf = (region: string, id: string): string => `/experiments/${region}?id=${id}`;
+
+/** Starts an experiment, and returns the path of its page. */
+export async function startExperiment(region: string, template: string, preview: boolean): Promise<string> {
+  const request = { clientToken: clientToken(), experimentTemplateId: template, experimentOptions: { actionsMode: preview ? "skip-all" : "run-all" } };
+  const { experiment } = await fis<{ experiment: Experiment }>(region, "POST", "experiments", request);
+  done({ command: `mica experiment start ${template} --region ${region}${preview ? " --preview" : ""}` });
+  return pageOf(region, experiment.id);
+}
+
+export async function stopExperiment(region: string, id: string): Promise<void> {
+  await fis(region, "DELETE", `experiments/${id}`);
+  done({ command: `mica experiment stop ${id} --region ${region}` });
+}
+
+/** `mica experiment create` uses the same role. */
+export const defaultRole = "mica-experiments";
+
+/** Returns the ARN of a role. It creates the default role if that is missing, and never changes an existing role. */
+export async function roleARN(name: string, work: Work): Promise<string> {
+  if (name.startsWith("arn:")) return name;
+  const role = { RoleName: name };
+  try {
+    return (await callIAM("GetRole", role)).text("Role", "Arn");
+  } catch (e) {
+    if (name !== defaultRole || !hasCode(e, "NoSuchEntity")) throw e;
+  }
+  const trust = policyDocument({ Effect: "Allow", Principal: { Service: "fis.amazonaws.com" }, Action: "sts:AssumeRole" });
+  const created = await callIAM("CreateRole", { ...role, AssumeRolePolicyDocument: trust });
+  work.undo(w.theRole(name), () => callIAM("DeleteRole", role));
+  for (const policy of ["AWSFaultInjectionSimulatorEC2Access", "AWSFaultInjectionSimulatorNetworkAccess"]) {
+    const attachment = { ...role, PolicyArn: `arn:aws:iam::aws:policy/service-role/${policy}` };
+    await callIAM("AttachRolePolicy", attachment);
+    work.undo(w.thePolicy(policy), () => callIAM("DetachRolePolicy", attachment));
+  }
+  return created.text("Role", "Arn");
+}

@@ -1,0 +1,28 @@
+/** The texts of the pages for fault experiments. */
+export const experimentWords = {
+  templates: "Experiment templates", noTemplates: "No templates. A template describes a fault, such as a stopped instance, that your application should survive.",
+  history: "Experiment history", noHistory: "No experiments yet. Preview or start a template.", missing: "This experiment does not exist.",
+  name: "Name", description: "Description", changed: "Changed", experiment: "Experiment", template: "Template", state: "State", reason: "Details",
+  started: "Started", ended: "Ended", role: "Role", type: "Type", action: "Action", resources: "Resources", parameters: "Parameters",
+  create: "Create template", fromJSON: "Create from JSON", edit: "Edit", editTemplate: "Edit template", document: "Template in JSON",
+  documentHelp: "The format of aws fis create-experiment-template. It allows several actions, filters and logging.",
+  notJSON: (why: string): string => `The template is not a JSON object. ${why}`,
+  fault: "Fault",
+  faults: {
+    stop: "Stop and restart instances", reboot: "Reboot instances", terminate: "Terminate instances",
+    interrupt: "Interrupt Spot Instances", disconnect: "Disconnect subnets",
+  },
+  selectBy: "Select resources", ways: { tag: "By tag", list: "From a list" },
+  tagKey: "Tag key", tagValue: "Tag value", tagHelp: "The instances of a scaling group have its name in the tag aws:autoscaling:groupName.",
+  noResources: "There are no such resources in this region.", listHelp: "Choose up to five.",
+  mode: "How many", modes: { ALL: "All of them", COUNT: "A number, at random", PERCENT: "A percentage, at random" }, amount: "Number or percentage",
+  minutes: "Duration in minutes", minutesHelp: "The time until the restart, the reconnection or the Spot interruption.",
+  scope: "Blocked traffic", scopes: { all: "All that enters or leaves the subnet", "availability-zone": "To and from other zones", vpc: "All that enters or leaves the VPC" },
+  alarm: "Stop on alarm", noAlarm: "None",
+  roleHelp: "A role's name or ARN. The role mica-experiments is created if necessary, and may inject faults into all of your instances and subnets.",
+  theRole: (name: string): string => `role ${name}`, thePolicy: (name: string): string => `attachment of ${name}`,
+  preview: "Preview", previewOf: (name: string): string => `${name} (preview)`,
+  start: "Start", startExperiment: "Start experiment", stop: "Stop experiment",
+  starts: (name: string, actions: readonly string[]): string => `${name} runs ${actions.join(", ")} on real resources. Terminations cannot be undone.`,
+  goes: (name: string): string => `The template ${name} will be deleted. Its experiments continue.`,
+} as const;
