@@ -35,6 +35,7 @@ function Page(): VNode {
   if (place === "launch") return <Later key={place} load={async () => (await import("./pages/launch.tsx")).Launch} with={{}} />;
   if (place === "hosts") return <Later key={place} load={async () => (await import("./pages/hosts.tsx")).Hosts} with={{}} />;
   if (place === "backups") return <Later key={place} load={async () => (await import("./pages/backups.tsx")).Backups} with={{ id }} />;
+  if (place === "accounts" && id !== "") return <Later key={id} load={async () => (await import("./pages/account-state.tsx")).AccountState} with={{ id }} />;
   if (place === "accounts") return <Later key={place} load={async () => (await import("./pages/accounts.tsx")).Accounts} with={{}} />;
   if (place === "costs" && id === "prices") return <Later key={id} load={async () => (await import("./pages/prices.tsx")).Prices} with={{}} />;
   if (place === "costs" && id === "commitments") return <Later key={id} load={async () => (await import("./pages/commitments.tsx")).Commitments} with={{}} />;

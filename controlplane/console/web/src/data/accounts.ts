@@ -1,4 +1,5 @@
 /** Accounts and their quotas, through the operator's API. */
+import type { AccountStatus } from "./account-state.ts";
 import { Failure, done, json, messageOf } from "./api.ts";
 import { runLimitsCommand, type RunLimits } from "./auto-stop.ts";
 import { quoted } from "./tools.ts";
@@ -6,9 +7,7 @@ import { quoted } from "./tools.ts";
 export interface Quota { readonly name: string; readonly limit: number; readonly used?: number }
 
 /** An account's main quotas in one region. */
-export interface Usage extends RunLimits {
-  readonly id: string;
-  readonly name: string;
+export interface Usage extends AccountStatus, RunLimits {
   readonly created: string;
   readonly instances: number;
   readonly vcpus: Quota;

@@ -6,9 +6,11 @@ import { fleetLink } from "../data/fleet.ts";
 import { createAccountsForm, quotasForm } from "../forms/accounts.tsx";
 import { runLimitsForm } from "../forms/auto-stop.ts";
 import { Frame } from "../frame.tsx";
-import { Called, Id, Link } from "../parts/cells.tsx";
+import { Id, Link } from "../parts/cells.tsx";
 import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { Status } from "../parts/status.tsx";
 import { count } from "../words.ts";
+import { accountStateWords } from "../words/account-state.ts";
 import { accountWords as w } from "../words/accounts.ts";
 
 function Used({ of }: { of: Quota }): VNode {
@@ -25,7 +27,8 @@ function row(a: Usage, region: string, severalRegions: boolean): Thing {
   return {
     id: `${a.id} ${region}`,
     cells: [
-      <Called name={name} id={a.id} />, <Id of={a.id} />, ...(severalRegions ? [region] : []),
+      <Link to={`/accounts/${a.id}`} name={name || a.id} />, <Id of={a.id} />, <Status is={a.state ?? "active"} />,
+      ...(severalRegions ? [region] : []),
       <Link to={fleetLink({ account: a.id })} name={count(a.instances)} />, <Used of={a.vcpus} />, <Used of={a.memory} />,
       <Used of={a.volumes.limit >= unlimited ? a.storage : a.volumes} />, <Used of={a.snapshots} />,
     ],
@@ -37,7 +40,7 @@ export function Accounts(): VNode {
   const c = useCloud();
   const severalRegions = (c.session?.regions.length ?? 0) > 1, t = w.columns;
   const columns = [
-    [t.name], [t.id, "p3"], ...(severalRegions ? [[t.region] as const] : []),
+    [t.name], [t.id, "p3"], [accountStateWords.state, "p2"], ...(severalRegions ? [[t.region] as const] : []),
     [t.instances, "num p2"], [t.vcpus, "num"], [w.memoryColumn, "num p3"], [t.storage, "num p2"], [t.snapshots, "num p3"],
   ] as const;
   const load = async (region: string): Promise<Thing[]> => (await listUsage(region)).map((a) => row(a, region, severalRegions));

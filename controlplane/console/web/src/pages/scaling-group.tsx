@@ -52,12 +52,25 @@ function Summary({ region, group }: { region: string; group: Node }): VNode {
   );
 }
 
+/** A group has suspended processes after the operator or a budget stopped all instances of the account. */
+function SuspendedProcesses({ region, group }: { region: string; group: Node }): VNode | null {
+  const all = group.list("SuspendedProcesses");
+  const run = (): Promise<Node> => autoscaling(region, "ResumeProcesses", { AutoScalingGroupName: group.text("AutoScalingGroupName") });
+  return all[0] === undefined ? null : (
+    <div class="row wrap">
+      <p class="reason">{scaling.suspended(all.map((p) => p.text("ProcessName")), all[0].text("SuspensionReason"))}</p>
+      <FormButton label={scaling.resume} form={() => ({ action: scaling.resume, text: scaling.resumes, run })} />
+    </div>
+  );
+}
+
 export function ScalingGroupPage({ region, name }: { region: string; name: string }): VNode {
   const [group, failure] = useResource(async () => (await listScalingGroups(region, [name]))[0]);
   return (
     <Frame title={name} command={`aws autoscaling describe-scaling-activities --auto-scaling-group-name ${quoted(name)}`}>
       <div class="head"><h1>{name}</h1>{group && <Summary region={region} group={group} />}</div>
       <Wrong of={failure} />
+      {group && <SuspendedProcesses region={region} group={group} />}
       {group === null ? <p>{words.rules.missing(name)}</p> : (
         <>
           <List

@@ -6,7 +6,7 @@ import { Condition } from "./mark.tsx";
 function shapeOf(state: string): State {
   if (/^(healthy|active|available|associated|InService|Successful)$/.test(state)) return "running";
   if (/^(unhealthy|failed|Failed)$/.test(state)) return "failed";
-  return /^(unused|closed|terminated|cancelled|Cancelled|Standby)$/.test(state) ? "stopped" : "pending";
+  return /^(unused|suspended|closed|terminated|cancelled|Cancelled|Standby)$/.test(state) ? "stopped" : "pending";
 }
 
 export const Status = ({ is }: { is: string }): VNode => <Condition is={shapeOf(is)}>{is}</Condition>;

@@ -16,7 +16,7 @@ export const accountWords = {
   willCreate: (names: readonly string[]) => (names.length === 0
     ? "Each account gets a default VPC and an administrator user with a generated password."
     : `${plural(names.length, "account")} will be created: ${names.slice(0, 3).map((name) => `“${name}”`).join(", ")}` +
-      `${names.length > 3 ? ` and ${count(names.length - 3)} more` : ""}. Accounts cannot be renamed or deleted.`),
+      `${names.length > 3 ? ` and ${count(names.length - 3)} more` : ""}. Accounts cannot be renamed.`),
   noNames: "Enter at least one name.",
   twice: (name: string) => `“${name}” is in the list twice. Each account needs its own name. No account was created.`,
   user: "Administrator user name",

@@ -98,6 +98,9 @@ export const balancing = {
 } as const;
 
 export const scaling = {
+  resume: "Resume processes",
+  resumes: "The group will replace its stopped instances. To keep them, start them first.",
+  suspended: (processes: readonly string[], reason: string) => `Suspended processes: ${processes.join(", ")} (${reason}).`,
   create: "Create Auto Scaling group",
   source: "Launch from",
   fromImage: "An image (creates a launch template)",

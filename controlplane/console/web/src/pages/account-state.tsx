@@ -1,0 +1,57 @@
+/** The operator's page of one account: its state, what it owns, and the buttons that suspend, reset and delete it. */
+import type { VNode } from "preact";
+import { contentsOf, type AccountStatus, type Contents } from "../data/account-state.ts";
+import { listUsage } from "../data/accounts.ts";
+import { cloud } from "../data/cloud.ts";
+import { quoted } from "../data/tools.ts";
+import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/account-state.tsx";
+import { Frame } from "../frame.tsx";
+import { Id } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { Part, Wrong } from "../parts/parts.tsx";
+import { Status } from "../parts/status.tsx";
+import { useResource } from "../parts/use-resource.ts";
+import { accountStateWords as w } from "../words/account-state.ts";
+
+async function load(id: string): Promise<(AccountStatus & Contents) | undefined> {
+  const account = (await listUsage()).find((a) => a.id === id);
+  return account && { ...(await contentsOf(id, "delete")), ...account };
+}
+
+function Buttons({ account }: { account: AccountStatus }): VNode {
+  const { state } = account, foreign = account.id !== cloud.session?.account;
+  return (
+    <span class="push row wrap">
+      {state === "active" && <FormButton label={w.stop.button} form={() => stopForm(account, "stop")} />}
+      {foreign && state === "active" && <FormButton label={w.suspend.button} form={() => stopForm(account, "suspend")} />}
+      {state === "suspended" && <FormButton label={w.resume.button} form={() => resumeForm(account)} />}
+      {foreign && state !== "resetting" && <FormButton label={w.reset.button} form={() => removalForm(account, "reset")} />}
+      {foreign && <FormButton label={w.delete.button} form={() => removalForm(account, "delete")} />}
+    </span>
+  );
+}
+
+export function AccountState({ id }: { id: string }): VNode {
+  const [account, failure] = useResource(() => load(id), true);
+  const name = account?.name ?? id, state = account?.state ?? "active";
+  return (
+    <Frame title={name} command={`mica account delete ${quoted(id)} --dry-run`}>
+      <div class="head">
+        <h1>{name}</h1>
+        {account && <><Id of={id} /><Status is={state} />{state !== "deleting" && <Buttons account={account} />}</>}
+      </div>
+      <Wrong of={failure} />
+      {account === null && <p>{w.missing(id)}</p>}
+      {account && (
+        <>
+          {state === "suspended" && <p class="reason">{w.suspended(account.reason ?? "")}</p>}
+          {(state === "deleting" || state === "resetting") && (
+            <div role="status">{[...(account.waiting ?? []), w.continues].map((line) => <p key={line} class="reason">{line}</p>)}</div>
+          )}
+          <Part title={w.resources}><Resources of={account} /></Part>
+          {account.losses.length > 0 && id !== cloud.session?.account && <Part title={w.losses}><Losses of={account} /></Part>}
+        </>
+      )}
+    </Frame>
+  );
+}
