@@ -229,6 +229,8 @@ func cancelSpot(tx *store.Tx, r *model.SpotRequest, code string) error {
 		return nil
 	case i != nil && i.Effective() == model.WantRunning:
 		code = "request-canceled-and-instance-running"
+	case i != nil && code == "schedule-expired" && i.Reason.Code == model.CodeAccountStopped:
+		// It would have run on if the operator or a budget had not stopped it, so it keeps its volumes.
 	case i != nil:
 		if err := lifecycle.Terminate(tx, i, false); err != nil {
 			return err
