@@ -50,7 +50,7 @@ func New(c Config) *kit.Env {
 	return kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
-		budgets.With(c.EC2.Quotas),
+		budgets.With(regions, c.EC2.Quotas),
 		cloudtrail.New,
 		cloudwatch.New,
 		costexplorer.New,

@@ -34,7 +34,7 @@ func (a api) createBudget(c *action.Call, in *budgets.CreateBudgetRequest) (*bud
 	if err := checkAccount(c, *in.AccountId); err != nil {
 		return nil, err
 	}
-	name, limit := *in.Budget.BudgetName, a.limits.Of(c, c.Account, c.Region, &quotaBudgets)
+	name, limit := *in.Budget.BudgetName, a.limits.Of(c, c.Account, a.regions[0], &quotaBudgets)
 	switch {
 	case !validName.MatchString(name) || strings.Contains(name, "/action/"):
 		return nil, invalid("A budget's name cannot contain colons, backslashes, control characters or /action/.")

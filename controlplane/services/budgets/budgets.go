@@ -22,8 +22,9 @@ import (
 const service = "budgets"
 
 type api struct {
-	env    *kit.Env
-	limits *quota.Limits
+	env     *kit.Env
+	regions []string // budgets are global, so their quota is that of the first region
+	limits  *quota.Limits
 }
 
 // quotaBudgets is far below AWS's 20,000, because the leader evaluates every budget once a minute.
@@ -39,9 +40,9 @@ var managedPolicies = []kit.Policy{{
 var pager = kit.Pager{Max: 1000, Default: 100, Invalid: "InvalidParameterException", BadToken: "InvalidNextTokenException"}
 
 // With returns the service's constructor. quotas are the operator's defaults, by name.
-func With(quotas map[string]int) func(*kit.Env) kit.Service {
+func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
-		a := api{env, &quota.Limits{All: []quota.Quota{quotaBudgets}, Cloud: quotas}}
+		a := api{env, regions, &quota.Limits{All: []quota.Quota{quotaBudgets}, Cloud: quotas}}
 		return kit.Service{
 			API: budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
 			Quotas: a.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex,

@@ -51,7 +51,7 @@ func registry() *wire.Registry[*action.Call] {
 	return services.New(services.Config{EC2: ec2.Deps{
 		Regions:    []ec2.Region{{Name: region, Endpoint: "mica.example", Zones: []ec2.Zone{{Name: zone, ID: "euc1-az1"}}}},
 		PublicPool: netip.MustParsePrefix("100.127.0.0/16"), ImageBuckets: map[string]string{"disks": "/srv/disks"},
-	}, Env: kit.Env{CheckTarget: func(string, string) error { return nil }, Keys: sealing, Objects: servicetest.EmptyStore{}}}).Registry
+	}, Env: kit.Env{Operator: account, CheckTarget: func(string, string) error { return nil }, Keys: sealing, Objects: servicetest.EmptyStore{}}}).Registry
 }
 
 // sealing are the keys of all states here.
@@ -148,6 +148,10 @@ func TestLaws(t *testing.T) {
 				{"PutMetricFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "metricTransformations": [{"metricName": "Errors", "metricNamespace": "App", "metricValue": "1"}]}`},
 				{"PutSubscriptionFilter", `{"logGroupName": "web", "filterName": "errors", "filterPattern": "ERROR", "destinationArn": "https://events.example/in"}`},
 			},
+			"budgets": {{"CreateBudget", `{"AccountId": "` + account + `", "ResourceTags": [{"Key": "team", "Value": "a"}],
+				"Budget": {"BudgetName": "team", "BudgetType": "COST", "TimeUnit": "MONTHLY", "BudgetLimit": {"Amount": "1", "Unit": "USD"}}}`}},
+			// Active tag keys are the same for all accounts. Package costexplorer tests that usage is private.
+			"ce":             {{"UpdateCostAllocationTagsStatus", `{"CostAllocationTagsStatus": [{"TagKey": "team", "Status": "Inactive"}]}`}},
 			"secretsmanager": {{"CreateSecret", `{"Name": "db", "SecretString": "first", "Tags": [{"Key": "team", "Value": "a"}]}`}},
 			"tagging":        {{"TagResources", `{"ResourceARNList": ["` + caretaker + `"], "Tags": {"course": "a"}}`}},
 			"sns": {
@@ -250,6 +254,10 @@ func plausible(v store.View) map[string]string {
 		"rbin.ResourceType": "EBS_SNAPSHOT", "SSHPublicKey": sshKey, "InstanceOSUser": "admin", "dlm.State": "ENABLED", "dlm.ExecutionRoleArn": caretaker,
 	}
 	maps.Copy(out, accessNames)
+	maps.Copy(out, map[string]string{
+		"budgets.AccountId": account, "BudgetName": "team", "budgets.ResourceARN": "arn:aws:budgets::" + account + ":budget/team",
+		"budgets.Amount": "5", "budgets.Unit": "USD", "ce.Start": "2060-01-01", "ce.End": "2060-02-01", "ce.Metrics": "UnblendedCost",
+	})
 	out["tagging.ResourceARNList"] = caretaker
 	for x := range store.Secrets.List(v) {
 		out["SecretId"], out["SecretIdList"] = x.ID, x.ID

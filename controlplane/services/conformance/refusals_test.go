@@ -22,6 +22,8 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 	cases := map[string]struct{ action, violation, code string }{
 		"acm":                  {"ListCertificates", `{"MaxItems": 0}`, "ValidationException"},
 		"autoscaling":          {"DeleteAutoScalingGroup", "AutoScalingGroupName=" + long, "ValidationError"},
+		"budgets":              {"DescribeBudgets", `{"AccountId": "1"}`, "InvalidParameterException"},
+		"ce":                   {"ListCostAllocationTags", `{"MaxResults": 1001}`, "ValidationException"},
 		"cloudtrail":           {"LookupEvents", `{"MaxResults": 51}`, "InvalidParameterException"},
 		"cloudwatch":           {"DescribeAlarms", "StateValue=WARM", "InvalidParameterValue"},
 		"course":               {"CheckStep", `{"StepId": "` + long + `"}`, "ValidationException"},
