@@ -12,7 +12,7 @@ var helpGroups = []struct{ title, commands string }{
 	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback clone cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpn account quota"},
 	{"Operate the cloud", "host lan instance rebalance encryption cluster token backup mail"},
-	{"Costs", "price offering advice"},
+	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},
 	{otherGroup, "course version"},
