@@ -43,6 +43,12 @@ func (c *catalog) add(policies []kit.Policy) *catalog {
 // schema9Policies came with schema 9. Servers of earlier releases do not have them.
 var schema9Policies = slices.Concat(servicePolicies, jobPolicies, workloadPolicies, linkedPolicies, absentServicePolicies)
 
+// schema12Policies are the managed policies of the services that came with schema 12.
+var schema12Policies = []string{
+	"AWSBillingReadOnlyAccess", "AWSBudgetsReadOnlyAccess", "CostOptimizationHubReadOnlyAccess",
+	"AWSFaultInjectionSimulatorEC2Access", "AWSFaultInjectionSimulatorNetworkAccess",
+}
+
 // checkAttachable refuses a policy that does not exist, is reserved for a service-linked role, or is unknown to some
 // servers. Such a server would fail every request of an identity with the policy.
 func checkAttachable(c *action.Call, arn string) error {
@@ -55,6 +61,8 @@ func checkAttachable(c *action.Call, arn string) error {
 	case p.Path == servicePath:
 		return apierr.New("PolicyNotAttachable", "The policy %s is reserved for a service-linked role. Use CreateServiceLinkedRole.", p.Name)
 	case !c.Knows(9) && slices.ContainsFunc(schema9Policies, func(x kit.Policy) bool { return x.Name == p.Name }):
+		return store.ErrUpgrading
+	case !c.Knows(12) && slices.Contains(schema12Policies, p.Name):
 		return store.ErrUpgrading
 	}
 	return nil
