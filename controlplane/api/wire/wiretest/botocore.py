@@ -10,6 +10,8 @@ def value(shape, depth=0, outside=False): # outside: of the body, in a path or h
     kind = shape.type_name
     if kind == "structure":
         members = [n for n in shape.members if (shape.name, n) not in REFUSED]
+        if shape.name == "Expression" and depth > 4:  # it contains itself
+            members = ["Dimensions", "Tags"]
         chosen = [n for n in members if n in shape.required_members or random.random() < (0.7 if depth < 4 else 0.2)]
         if not chosen and depth > 0:
             chosen = members[:1]  # an empty structure has no form on the wire

@@ -635,9 +635,6 @@ func (v *ListCostAllocationTagsRequest) AsksDryRun() (asked, has bool) { return 
 // Idempotency returns the client token, and whether the action has such a parameter.
 func (v *ListCostAllocationTagsRequest) Idempotency() (token *string, has bool) { return nil, false }
 
-// RemovedTagKeys implements wire.Untagging.
-func (v *ListCostAllocationTagsRequest) RemovedTagKeys() []string { return v.TagKeys }
-
 // AsksDryRun reports whether the request is a dry run, and whether the action has such a parameter.
 func (v *UpdateCostAllocationTagsStatusRequest) AsksDryRun() (asked, has bool) { return false, false }
 

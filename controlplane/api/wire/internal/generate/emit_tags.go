@@ -11,6 +11,9 @@ var tagMembers = []string{"Tags", "TagsList", "TagSpecifications", "AddTags"}
 
 // tagAccessors emits RequestTags and RemovedTagKeys for a request that has such members.
 func (g *generator) tagAccessors(request string) {
+	if g.service.name == "ce" { // its TagKeys select cost allocation tags
+		return
+	}
 	for _, m := range g.decoded(request) {
 		f, s := field(m.Name), g.Shapes[m.Shape]
 		name := f
