@@ -37,6 +37,13 @@ var managedPolicies = []kit.Policy{{
 	Statements: []string{kit.AllowAll("budgets:ViewBudget", "budgets:ListTagsForResource")},
 }}
 
+var unsetKeys = map[string]string{
+	"UpdateBudget aws:RequestTag/*":                           "the tags in its filter only select usage",
+	"UpdateBudget aws:TagKeys":                                "the tags in its filter only select usage",
+	"DescribeBudgets aws:ResourceTag/*":                       "it names no budget",
+	"DescribeBudgetNotificationsForAccount aws:ResourceTag/*": "it names no budget",
+}
+
 var pager = kit.Pager{Max: 1000, Default: 100, Invalid: "InvalidParameterException", BadToken: "InvalidNextTokenException"}
 
 // With returns the service's constructor. quotas are the operator's defaults, by name.
@@ -45,7 +52,7 @@ func With(regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 		a := api{env, regions, &quota.Limits{All: []quota.Quota{quotaBudgets}, Cloud: quotas}}
 		return kit.Service{
 			API: budgets.Service, Register: a.register, Loops: []reconcile.Loop{budget.Loop(env.Operator)},
-			Quotas: a.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex,
+			Quotas: a.limits.All, Policies: managedPolicies, Tags: taggable.Of, TagIndex: tagIndex, UnsetKeys: unsetKeys,
 		}
 	}
 }

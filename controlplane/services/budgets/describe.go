@@ -66,13 +66,14 @@ func measurePage[T any](a api, c *action.Call, p pageRequest, show func(*model.B
 }
 
 func describe(b *model.Budget, s budget.Status) *budgets.Budget {
+	calculated := &budgets.CalculatedSpend{ActualSpend: spend(s.Actual, s.Unit)}
+	if s.HasForecast() {
+		calculated.ForecastedSpend = spend(s.Forecast(), s.Unit)
+	}
 	out := &budgets.Budget{
 		BudgetName: &b.Name, BudgetType: new("COST"), BudgetLimit: spend(s.Limit, s.Unit), CostFilters: b.CostFilters,
 		TimeUnit: &b.TimeUnit, TimePeriod: &budgets.TimePeriod{Start: &b.Start, End: &b.End}, LastUpdatedTime: &b.Updated,
-		CalculatedSpend: &budgets.CalculatedSpend{ActualSpend: spend(s.Actual, s.Unit)},
-	}
-	if s.HasForecast() {
-		out.CalculatedSpend.ForecastedSpend = spend(s.Forecast(), s.Unit)
+		CalculatedSpend: calculated,
 	}
 	if b.Usage {
 		out.BudgetType = new("USAGE")
