@@ -53,7 +53,7 @@ func obstacle(path model.Reachability, port int) error {
 	}
 	switch code := reach.Code(path); code {
 	case "ENI_SG_RULES_MISMATCH", "SG_HAS_NO_RULES":
-		return missing("No security group rule allows this connection to TCP port %d. Add a rule to %s.",
+		return missing("No security group rule allows connections to TCP port %d. Add a rule to %s for 0.0.0.0/0.",
 			port, strings.Join(path.Obstacles[0].Groups, " or "))
 	case "SUBNET_ACL_RESTRICTION":
 		o := path.Obstacles[0]

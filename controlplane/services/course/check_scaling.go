@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -50,7 +51,11 @@ func checkBalancer(s *student) error {
 		return missing("The load balancer's state is %s. %s", state, cmp.Or(reason, "Check again in a moment."))
 	}
 	return anyPasses(b.nodes, missing("The load balancer has no nodes."), func(n *model.NATGateway) error {
-		return s.reachable(b.VPC, n.Interface, tcp(80))
+		h := httpFrom(anyClient)
+		if err := s.reachable(b.VPC, n.Interface, h); err != nil {
+			return err
+		}
+		return obstacle(reach.Admit(s, store.Interfaces.Get(s, n.Interface), nil, h), 80) // the walk skips a node's groups
 	})
 }
 
