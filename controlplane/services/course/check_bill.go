@@ -30,6 +30,8 @@ func (s *student) bill() (all []charge, err error) {
 		TimePeriod:  &ce.DateInterval{Start: new(now.Format("2006-01") + "-01"), End: new(now.AddDate(0, 0, 1).Format(time.DateOnly))},
 		Granularity: new("MONTHLY"), Metrics: []string{"UnblendedCost", "UsageQuantity"},
 		GroupBy: []*ce.GroupDefinition{{Type: new("DIMENSION"), Key: new("USAGE_TYPE")}},
+		// Without this filter, the operator would get the costs of all accounts.
+		Filter: &ce.Expression{Dimensions: &ce.DimensionValues{Key: new("LINKED_ACCOUNT"), Values: []string{s.Account}}},
 	})
 	if err != nil {
 		return nil, err
