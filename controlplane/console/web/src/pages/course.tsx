@@ -88,8 +88,9 @@ function StepRow({ step, n, region, way, done, onPassed }: StepProps): VNode {
       if (r.Passed || panels !== null) view();
     });
   };
+  const wide = way === "cli" || step.Blocks.some((b) => b.Section === "guest"); // commands need the whole width
   return (
-    <section class="learn course-step" aria-label={step.Title}>
+    <section class={wide ? "learn course-step wide" : "learn course-step"} aria-label={step.Title}>
       <form class="lesson" onSubmit={check}>
         <div class="row"><h2>{n}. {step.Title}</h2>{done && <span class="chip"><Mark is="done" />{w.done}</span>}</div>
         <Blocks of={step.Blocks} sections={["goal", way, "guest"]} />
