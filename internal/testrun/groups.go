@@ -34,7 +34,10 @@ var groups = []group{
 	{
 		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript", minutes: 17, parallel: 2,
 		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
-		covers:  []string{"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2"},
+		covers: []string{
+			"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2",
+			"controlplane/services/course",
+		},
 	},
 	{
 		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 22,
@@ -46,7 +49,7 @@ var groups = []group{
 		prepare: []string{"deploy/cached-guest.sh debian", "deploy/install-session-plugin.sh"},
 		covers: []string{
 			"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp",
-			"controlplane/services/ssm/guest", "internal/datachannel", "internal/guestexec",
+			"controlplane/services/ssm/guest", "controlplane/services/course", "internal/datachannel", "internal/guestexec",
 		},
 	},
 	{
