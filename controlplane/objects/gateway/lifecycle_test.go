@@ -8,9 +8,12 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 )
 
-func (c client) expireAfter(days int) {
+func (c client) expireAfter(days int) { c.runLoop("bucket-lifecycle", days) }
+
+// runLoop runs a control loop once, as if some days had passed.
+func (c client) runLoop(loopName string, days int) {
 	loops := c.api.Env.Loops()
-	loop := loops[slices.IndexFunc(loops, func(l reconcile.Loop) bool { return l.Name == "bucket-lifecycle" })]
+	loop := loops[slices.IndexFunc(loops, func(l reconcile.Loop) bool { return l.Name == loopName })]
 	for name := range loop.Keys(c.api.DB.Stale()) {
 		_, err := loop.Do(c.t.Context(), c.api.DB, name, time.Now().UTC().AddDate(0, 0, days))
 		must(c.t, err)
