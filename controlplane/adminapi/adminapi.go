@@ -146,6 +146,7 @@ func (a *API) Register(handle func(pattern string, h http.HandlerFunc)) {
 	a.registerAccountStates(handle)
 	a.registerHosts(handle)
 	a.registerPrices(handle)
+	a.registerClasses(handle)
 	a.registerDevices(handle)
 	a.registerQuotas(handle)
 	a.registerLANs(handle)

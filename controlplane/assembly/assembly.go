@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/billing/ledger"
+	"github.com/micacloud/mica/controlplane/classes"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
@@ -100,6 +101,7 @@ func New(c Config) (*Server, error) {
 	loops.Services = append(append(loops.Services, cpumodel.Loop(), tunnels.Loop(), ledger.Loop(c.Hosts.Lease)), rebalancer.Loops()...)
 	loops.Services = append(loops.Services, (&healthcheck.Checker{Reach: c.HealthCheckReach}).Loop())
 	loops.Services = append(loops.Services, services.Remover(c.Services).Loop())
+	loops.Services = append(loops.Services, classes.Loop())
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}
 	return s, nil

@@ -1,0 +1,114 @@
+package adminapi
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/classes"
+	"github.com/micacloud/mica/controlplane/compute/runlimit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/safecsv"
+)
+
+// LinkOptions describe new sign-in links.
+type LinkOptions struct {
+	// Console is the URL at which students reach the web console. The default is the API's endpoint.
+	Console string `json:"console,omitempty"`
+	// ValidFor is a duration such as "3d". The default is classes.DefaultLinkLife.
+	ValidFor string `json:"valid_for,omitempty"`
+}
+
+// LinkRequest asks for new sign-in links. Without account IDs, it covers the students who have not used a link.
+type LinkRequest struct {
+	Accounts []string `json:"accounts,omitempty"`
+	LinkOptions
+}
+
+// SignInLinks are returned only once, because only their hashes are stored.
+type SignInLinks struct {
+	Links []SignInLink `json:"links"`
+	// CSV has the same links as a file for a mail merge.
+	CSV string `json:"csv,omitempty"`
+}
+
+// SignInLink lets one student choose a password.
+type SignInLink struct {
+	Student
+	Account     string    `json:"account"`
+	AccountName string    `json:"account_name"`
+	URL         string    `json:"url"`
+	Expires     time.Time `json:"expires"`
+}
+
+func (o LinkOptions) life() (time.Duration, error) {
+	if o.ValidFor == "" {
+		return classes.DefaultLinkLife, nil
+	}
+	life, err := runlimit.ParseDuration(o.ValidFor)
+	if err != nil || life <= 0 || life > classes.MaxLinkLife {
+		return 0, apierr.New("InvalidParameterValue", "a link cannot be valid for %q: expected a duration such as 12h or 7d, up to %s",
+			apierr.Clip(o.ValidFor), runlimit.FormatDuration(classes.MaxLinkLife))
+	}
+	return life, nil
+}
+
+func (a *API) reissueLinks(r *http.Request, in LinkRequest) (any, error) {
+	return a.updateClass(r, "CreateSignInLinks", func(tx *store.Tx, c *model.Class) (any, error) {
+		chosen := slices.Compact(slices.Sorted(slices.Values(in.Accounts)))
+		for _, m := range classes.Members(tx, c.Name) {
+			if len(in.Accounts) == 0 && m.Joined.IsZero() && !store.Accounts.Get(tx, m.Account).Locked() {
+				chosen = append(chosen, m.Account)
+			}
+		}
+		return a.issueLinks(tx, c, chosen, in.LinkOptions)
+	})
+}
+
+func (a *API) issueLinks(tx *store.Tx, c *model.Class, accounts []string, o LinkOptions) (SignInLinks, error) {
+	out := SignInLinks{Links: []SignInLink{}}
+	life, err := o.life()
+	if err != nil {
+		return out, err
+	}
+	// Browsers do not send the part after #, so the code appears in no proxy's log.
+	prefix, expires := strings.TrimSuffix(cmp.Or(o.Console, a.Access.Endpoint), "/")+"/join#", tx.Now().Add(life)
+	for _, id := range accounts {
+		code, err := classes.NewLink(tx, c, id, expires)
+		if err != nil {
+			return out, err
+		}
+		student := Student(store.ClassMembers.Get(tx, id).Student)
+		out.Links = append(out.Links, SignInLink{student, id, store.Accounts.Get(tx, id).Name, prefix + code, expires})
+	}
+	slices.SortFunc(out.Links, func(x, y SignInLink) int { return cmp.Compare(x.AccountName, y.AccountName) })
+	rows := [][]string{{"name", "email", "username", "student-id", "account", "link", "expires"}}
+	for _, l := range out.Links {
+		rows = append(rows, []string{l.Name, l.Email, l.Username, l.Number, l.AccountName, l.URL, expires.Format("2006-01-02 15:04 MST")})
+	}
+	var file strings.Builder
+	err = safecsv.Write(&file, rows)
+	out.CSV = file.String()
+	return out, err
+}
+
+// invitation describes a sign-in link to its holder, for whom the console calls it. With a password, it uses the link.
+func (a *API) invitation(r *http.Request, in struct{ Code, Password string }) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	m, err := classes.LinkOwner(v, in.Code, time.Now())
+	if err == nil && in.Password != "" {
+		err = classes.UseLink(r.Context(), a.DB, in.Code, in.Password)
+	}
+	if err != nil {
+		return nil, err
+	}
+	name := store.Accounts.Get(v, m.Account).Name
+	return map[string]string{"class": m.Class, "name": m.Student.Name, "account": m.Account, "account_name": name}, nil
+}
