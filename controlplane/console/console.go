@@ -99,7 +99,10 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"serial/{id}", c.signed(c.join(partSerial)))
 	mux.HandleFunc("GET "+prefix+"screen/{id}", c.signed(c.join(partScreen)))
 	mux.HandleFunc(prefix+"operator/{path...}", c.signed(c.operate))
-	c.own = mux
+	mux.HandleFunc("POST "+prefix+"invitation", c.invitation)
+	mux.HandleFunc("POST "+prefix+"visit/{account}", c.signed(c.beginVisit))
+	mux.HandleFunc("DELETE "+prefix+"visit", c.who) // withVisits has ended the visit
+	c.own = c.withVisits(mux)
 	return c
 }
 

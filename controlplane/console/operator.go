@@ -58,6 +58,8 @@ func explainMissingRoute(resp *http.Response) error {
 var operatorRoutes = []string{
 	"GET cluster", "GET log/recent", "GET access/explain", "GET joining", "POST joining", "POST tokens",
 	"GET hosts", "GET hosts/*/doctor", "POST hosts/*/cordon", "POST hosts/*/uncordon", "POST hosts/*/drain", "POST hosts/*/start-drained",
+	"GET classes", "POST classes", "GET classes/*/students", "GET classes/*/contents", "PUT classes/*/settings",
+	"POST classes/*/import", "POST classes/*/links", "POST classes/*/stop", "POST classes/*/delete",
 	"GET devices", "POST hosts/*/add-device", "POST hosts/*/remove-device", "POST hosts/*/disable-device", "POST hosts/*/enable-device",
 	"GET cpu-models", "PUT cpu-models", "GET rebalancing", "PUT rebalancing", "GET rebalancing/plan",
 	"GET usage", "GET budgets", "PUT accounts/*/budget", "DELETE accounts/*/budget",

@@ -28,6 +28,12 @@ type OperatorCall struct {
 var operatorActions = map[string]string{
 	"POST joining":                "OpenClusterPort",
 	"POST tokens":                 "CreateJoinToken",
+	"POST classes":                "CreateClass",
+	"PUT classes/*/settings":      "ModifyClass",
+	"POST classes/*/import":       "ImportRoster",
+	"POST classes/*/links":        "CreateSignInLinks",
+	"POST classes/*/stop":         "StopClass",
+	"POST classes/*/delete":       "DeleteClass",
 	"POST hosts/*/cordon":         "CordonHost",
 	"POST hosts/*/uncordon":       "UncordonHost",
 	"POST hosts/*/drain":          "DrainHost",
@@ -80,7 +86,7 @@ const maxOperatorBody = 1 << 16
 
 // forwardChange passes a change on to the operator's API, and records it with its outcome.
 func (c *Console) forwardChange(w http.ResponseWriter, r *http.Request, path string) {
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxOperatorBody))
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit(r.Method, path)))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
 		return
@@ -113,7 +119,7 @@ func (c *Console) AuditCommands(socket http.Handler) http.Handler {
 			socket.ServeHTTP(w, r)
 			return
 		}
-		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxOperatorBody))
+		body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyLimit(r.Method, path)))
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
 			return
@@ -151,6 +157,9 @@ func (c *Console) audit(who action.Identity, r *http.Request, path string, body 
 	}
 	route, id := routeOf(r.Method, path)
 	fields := parametersOf(r, body)
+	if route == rosterRoute && !redactRoster(fields, out) {
+		return
+	}
 	if id != "" {
 		fields["id"] = id
 	}

@@ -80,7 +80,12 @@ type SessionContext struct {
 		Created string `json:"creationDate"`
 		MFA     string `json:"mfaAuthenticated"`
 	} `json:"attributes"`
+	// SourceIdentity is OperatorSession for the operator's calls in a student's account.
+	SourceIdentity string `json:"sourceIdentity,omitempty"`
 }
+
+// OperatorSession names the root session with which the operator opens a student's console. No user can have this name.
+const OperatorSession = "mica:operator"
 
 // Resource is something that a call named or made.
 type Resource struct {
@@ -92,6 +97,9 @@ const timeForm = "2006-01-02T15:04:05Z"
 
 // Username is who made the call, as CloudTrail's lookups have it.
 func (r *Record) Username() string {
+	if s := r.Identity.Session; s != nil && s.SourceIdentity != "" {
+		return s.SourceIdentity
+	}
 	if r.Identity.Type == "Root" {
 		return "root"
 	}
@@ -136,6 +144,9 @@ func identityOf(who *action.Identity) UserIdentity {
 	}
 	out.Session = new(SessionContext)
 	out.Session.Attributes.Created, out.Session.Attributes.MFA = s.Issued.UTC().Format(timeForm), "false"
+	if who.IsRoot() && s.Name == OperatorSession {
+		out.Session.SourceIdentity = s.Name
+	}
 	if s.Role != "" {
 		out.Type, out.Principal, out.Name = "AssumedRole", s.Role+":"+s.Name, s.Name
 		i := &out.Session.Issuer

@@ -1,0 +1,139 @@
+package console
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/accounts"
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/trail"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/useragent"
+)
+
+// A visit is the operator's session in a student's account. It has a second cookie, so the operator stays signed in
+// (ADR 223).
+const (
+	visitCookie = "mica-visit"
+	visitLife   = time.Hour
+)
+
+// withVisits makes the requests of a visiting browser act in the student's account. After a visit has ended, they fail
+// until the page is loaded again, because that page still shows the student's account.
+func (c *Console) withVisits(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		visit, err := r.Cookie(visitCookie)
+		if err != nil {
+			next.ServeHTTP(w, r)
+			return
+		}
+		operator, asStudent := c.sessionOf(r), r.Clone(r.Context())
+		asStudent.Header.Del("Cookie")
+		if operator != nil && c.isOperator(operator) {
+			asStudent.AddCookie(&http.Cookie{Name: cookieName, Value: visit.Value})
+		}
+		if r.URL.Path != prefix+"session" && r.URL.Path != prefix+"visit" {
+			next.ServeHTTP(w, asStudent)
+			return
+		}
+		s := c.sessionOf(asStudent)
+		if s != nil && r.Method == http.MethodGet {
+			c.describeVisit(w, s)
+			return
+		}
+		if s != nil { // the teacher returns, signs out or signs in
+			c.endVisit(r, operator, s)
+		}
+		setVisitCookie(w, r, "", -1)
+		next.ServeHTTP(w, r)
+	})
+}
+
+// beginVisit opens a student's console for the operator.
+func (c *Console) beginVisit(w http.ResponseWriter, r *http.Request) {
+	operator, account := of(r), r.PathValue("account")
+	if !c.isOperator(operator) {
+		http.Error(w, "this request requires the root user of the operator account", http.StatusForbidden)
+		return
+	}
+	view, err := c.cfg.DB.Read(r.Context())
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	if store.ClassMembers.Get(view, account) == nil {
+		http.Error(w, "this account is not in a class", http.StatusNotFound)
+		return
+	}
+	if err := accounts.Refusal(view, account); err != nil {
+		http.Error(w, err.Error(), http.StatusConflict)
+		return
+	}
+	now := c.cfg.Now()
+	ends := now.Add(visitLife)
+	t, err := auth.SealSession(view, account, "root", action.Session{Name: trail.OperatorSession, Issued: now, Ends: ends})
+	if err == nil {
+		from, _, _ := net.SplitHostPort(r.RemoteAddr)
+		err = c.keep(r.Context(), model.ConsoleSession{
+			ID: t.AccessKey, Account: account, User: "root", Issued: now, Ends: ends, From: from, Agent: "Your teacher",
+		})
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	c.recordVisit(r, "OpenStudentConsole", operator, &session{Temporary: *t, Account: account, User: "root", Ends: ends})
+	text, _ := json.Marshal(t) // strings always encode
+	setVisitCookie(w, r, base64.RawURLEncoding.EncodeToString(text), int(sessionLife/time.Second))
+	w.WriteHeader(http.StatusNoContent)
+}
+
+// endVisit revokes a visit's credentials.
+func (c *Console) endVisit(r *http.Request, operator, visit *session) {
+	ended := model.ConsoleSession{ID: visit.AccessKey, Account: visit.Account, User: visit.User, Ended: true}
+	if err := c.keep(r.Context(), ended); err != nil {
+		c.cfg.Log.Warn("failed to revoke the operator's session in a student's account", "account", visit.Account, "err", err)
+	}
+	c.recordVisit(r, "CloseStudentConsole", operator, visit)
+}
+
+func setVisitCookie(w http.ResponseWriter, r *http.Request, value string, seconds int) {
+	visit := cookie(r, value, seconds)
+	visit.Name = visitCookie
+	http.SetCookie(w, visit)
+}
+
+// describeVisit answers like welcome, and adds what the banner shows.
+func (c *Console) describeVisit(w http.ResponseWriter, s *session) {
+	v := c.cfg.DB.Stale()
+	member, account := ptr.Val(store.ClassMembers.Get(v, s.Account)), ptr.Val(store.Accounts.Get(v, s.Account))
+	answer(w, map[string]any{
+		"account": s.Account, "user": s.User, "ends": s.Ends, "regions": c.cfg.Regions, "operator": false,
+		"visit": map[string]string{"class": member.Class, "name": member.Student.Name, "account_name": account.Name},
+	})
+}
+
+// recordVisit adds an event to the audit trails of both accounts.
+func (c *Console) recordVisit(r *http.Request, event string, operator, visit *session) {
+	marked := &action.Session{Name: trail.OperatorSession, Issued: visit.Ends.Add(-visitLife)}
+	c.recordAsRoot(r, action.Identity{Account: operator.Account, AccessKey: operator.AccessKey}, event, visit.Account)
+	c.recordAsRoot(r, action.Identity{Account: visit.Account, AccessKey: visit.AccessKey, Session: marked}, event, visit.Account)
+}
+
+// recordAsRoot adds an event about a student's account to the audit trail of who.Account.
+func (c *Console) recordAsRoot(r *http.Request, who action.Identity, event, student string) {
+	if c.cfg.Audit == nil {
+		return
+	}
+	who.From, _, _ = net.SplitHostPort(r.RemoteAddr)
+	who.User, who.Region, who.Agent = "root", c.cfg.Regions[0], strings.TrimSpace(useragent.Console+" "+r.UserAgent())
+	parameters, _ := json.Marshal(map[string]string{"id": student}) // strings always encode
+	c.cfg.Audit(OperatorCall{Who: who, Action: event, Parameters: parameters})
+}
