@@ -54,7 +54,7 @@ func root() *cobra.Command {
 	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), withClusterPort(tokenCommand()), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
 	c.AddCommand(launchCommand(), lsCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), versionCommand())
 	c.AddCommand(usageCommand(), budgetCommand())
-	c.AddCommand(courseCommand())
+	c.AddCommand(classCommand(), courseCommand())
 	c.AddCommand(initCommand(), quotaCommand(), lanCommand(), vpnCommand(), eventsCommand(), mailCommand())
 	c.AddCommand(passwordCommand(), execCommand(), experimentCommand())
 	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand())
