@@ -7,6 +7,7 @@ import { Mark, Sheets } from "./parts/mark.tsx";
 import { Wrong } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
 import { Same } from "./parts/same.tsx";
+import { VisitBanner } from "./parts/visit-banner.tsx";
 import { count, timeOf, words } from "./words.ts";
 
 interface Props {
@@ -82,7 +83,7 @@ export function Frame({ title, command, children }: Props): VNode {
         <button class="btn plain p2" onClick={() => void leave()}>{words.signOut}</button>
         {at.pathname !== "/launch" && <a class="btn main" href="/launch">{words.launch}</a>}
       </header>
-      <main class="page" id="page" tabIndex={-1}>{unlisted}{children}{at.pathname === "/" && <div class="elsewhere">{[...further, ...operators, ...last].map((p) => <a class="btn" href={`/${p}`}>{words.places[p]}</a>)}<button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
+      <main class="page" id="page" tabIndex={-1}>{s?.visit !== undefined && <VisitBanner of={s.visit} />}{unlisted}{children}{at.pathname === "/" && <div class="elsewhere">{[...further, ...operators, ...last].map((p) => <a class="btn" href={`/${p}`}>{words.places[p]}</a>)}<button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
       <footer class="status">
         <Same command={command} />
         <span class="push row" role="status">{c.live ? <span class="state"><Mark is="running" />{words.live}</span> : <span class="state">{words.from(timeOf(c.heard))}</span>}</span>
@@ -99,4 +100,4 @@ const places = { h: "/", i: "/instances", n: "/network", o: "/hosts", l: "/learn
 
 /** Places that a phone has on its home page, as its navigation has no room for them. */
 const further = ["storage", "buckets", "images", "scaling", "commands", "monitoring", "experiments", "access", "secrets", "tags", "costs"] as const, last = ["account", "learn"] as const;
-const operatorPlaces = ["backups", "accounts"] as const;
+const operatorPlaces = ["backups", "accounts", "classes"] as const;

@@ -7,6 +7,7 @@ import "./pages.css";
 import { json, onSessionEnd } from "./data/api.ts";
 import { cloud, useCloud, type Session } from "./data/cloud.ts";
 import { comeBack } from "./data/issuer.ts";
+import { endVisit } from "./data/visit.ts";
 import { OpenForm } from "./parts/form-dialog.tsx";
 import { Dialog } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
@@ -41,6 +42,7 @@ function Page(): VNode {
   if (place === "costs" && id === "commitments") return <Later key={id} load={async () => (await import("./pages/commitments.tsx")).Commitments} with={{}} />;
   if (place === "costs" && id === "budgets") return <Later key={id} load={async () => (await import("./pages/budgets.tsx")).Budgets} with={{}} />;
   if (place === "costs") return <Later key={place} load={async () => (await import("./pages/costs.tsx")).Costs} with={{}} />;
+  if (place === "classes") return <Later key={`${place} ${id}`} load={async () => (await import("./pages/classes.tsx")).Classes} with={{ name: decodeURIComponent(id) }} />;
   if (place === "find") return <Later key={place} load={async () => (await import("./pages/find.tsx")).Find} with={{}} />;
   if (place === "scaling") return <Later key={`${place} ${id} ${tab}`} load={async () => (await import("./pages/scaling.tsx")).Scaling} with={{ region: id, name: decodeURIComponent(tab) }} />;
   if (place === "commands") return <Later key={`${place} ${tab}`} load={async () => (await import("./pages/commands.tsx")).Commands} with={{ region: id, id: tab }} />;
@@ -61,7 +63,7 @@ function Console(): VNode | null {
     void cloud.begin(s).then(() => Promise.all([import("./pages/instance.tsx"), import("./pages/launch.tsx"), import("./pages/network.tsx"), import("./pages/storage.tsx")])).catch(() => {});
   };
   useEffect(() => {
-    onSessionEnd(() => setEnded(cloud.session !== null));
+    onSessionEnd(() => (cloud.session?.visit === undefined ? setEnded(cloud.session !== null) : endVisit(cloud.session.visit)));
     const code = location.hash.match(/^#code=([\w-]+)$/)?.[1]; // of a link that `mica console-login` printed
     const vouched = comeBack(location.hash);
     if (code !== undefined || vouched !== null) go("/", true);
@@ -78,4 +80,5 @@ function Console(): VNode | null {
 }
 
 const root = document.getElementById("console");
-if (root !== null) render(<Console />, root);
+const join = <Later load={async () => (await import("./pages/join.tsx")).Join} with={{}} />;
+if (root !== null) render(location.pathname === "/join" ? join : <Console />, root);

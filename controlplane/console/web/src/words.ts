@@ -27,7 +27,7 @@ const some = (names: readonly string[]): string => `${names.slice(0, 3).join(", 
 export const states = { running: "running", pending: "starting", stopping: "stopping", stopped: "stopped", moving: "migrating", failed: "failed", terminated: "terminated" } as const;
 
 export const words = {
-  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", buckets: "Buckets", images: "Images", scaling: "Scaling", commands: "Commands", monitoring: "Monitoring", experiments: "Experiments", access: "Access", secrets: "Secrets", tags: "Tags", costs: "Costs", hosts: "Hosts", backups: "Backups", accounts: "Accounts", account: "My account", learn: "Learn" },
+  places: { home: "Home", instances: "Instances", network: "Network", storage: "Storage", buckets: "Buckets", images: "Images", scaling: "Scaling", commands: "Commands", monitoring: "Monitoring", experiments: "Experiments", access: "Access", secrets: "Secrets", tags: "Tags", costs: "Costs", hosts: "Hosts", backups: "Backups", accounts: "Accounts", classes: "Classes", account: "My account", learn: "Learn" },
   find: "Search by name, ID or tag",
   launch: "Launch",
   same: "Equivalent command",

@@ -1,6 +1,7 @@
 /** What the pages know of the cloud, kept true by the stream of changes. */
 import { useEffect, useReducer } from "preact/hooks";
 import { ec2, json, sleep, type Node } from "./api.ts";
+import type { Visit } from "./visit.ts";
 import type { Fleet } from "./fleet.ts";
 import { natural, states } from "../words.ts";
 
@@ -10,6 +11,8 @@ export interface Session {
   readonly ends: string;
   readonly regions: readonly string[];
   readonly operator: boolean;
+  /** Set while the operator is in a student's account. */
+  readonly visit?: Visit;
 }
 
 export type State = keyof typeof states;

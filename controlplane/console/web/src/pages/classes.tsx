@@ -1,0 +1,105 @@
+/** All classes, and one class with its students. For the operator. */
+import type { VNode } from "preact";
+import { classUsage, listClasses, listStudents, type Class, type Student } from "../data/classes.ts";
+import { useCloud } from "../data/cloud.ts";
+import { fleetLink } from "../data/fleet.ts";
+import { save } from "../data/key.ts";
+import { money } from "../data/money.ts";
+import { beginVisit, classLink } from "../data/visit.ts";
+import { removalForm, resumeForm } from "../forms/account-state.tsx";
+import { importForm, linksForm } from "../forms/class-roster.tsx";
+import { createClassForm, deleteForm, lastDay, quotaLabels, settingsForm, stopForm } from "../forms/classes.tsx";
+import { Frame } from "../frame.tsx";
+import { Called, Link } from "../parts/cells.tsx";
+import { FormButton } from "../parts/form-button.tsx";
+import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
+import { Wrong, useWork } from "../parts/parts.tsx";
+import { useResource } from "../parts/use-resource.ts";
+import { count } from "../words.ts";
+import { classWords as w } from "../words/classes.ts";
+import { CourseProgress } from "./course-progress.tsx";
+
+const t = w.columns;
+const classColumns = [[t.name], [t.state], [w.students, "num"], [t.ends, "p2"], [t.budget, "p2"]] as const;
+const studentColumns = [
+  [t.student], [t.account, "p3"], [t.state, "p2"], [t.running, "num p2"], [t.volumes, "num p3"], [t.spent, "num p2"], [t.budget, "num"],
+] as const;
+
+const budgetOf = (c: Class): string => (c.budget === 0 ? w.unset : w.perStudent(money(c.budget, c.currency), c.budget_period));
+
+const classRow = (c: Class): Thing =>
+  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDay(c.ends), budgetOf(c)], deeds: [] });
+
+function budgetUse({ budget: b }: Student): VNode | string {
+  if (b === undefined || b.state === "inactive") return "";
+  return b.state === "ok" ? `${Math.floor(100 * b.spent / b.amount)}%` : <b class="poor">{w.usedUp}</b>;
+}
+
+function studentDeeds(c: Class, s: Student): Deed[] {
+  if (s.state === "deleting" || s.state === "resetting") return [];
+  const account = { id: s.account, name: s.account_name }, reset = formDeed(w.reset, () => removalForm(account, "reset"));
+  if (s.state === "suspended" || s.state === "dropped") {
+    return [formDeed(w.resume, () => resumeForm(account)), reset, formDeed(w.remove, () => removalForm(account, "delete"))];
+  }
+  return [
+    { name: w.open, singleRow: true, run: () => beginVisit(s.account) },
+    formDeed(w.link, () => linksForm(c.name, s)),
+    reset,
+  ];
+}
+
+const studentRow = (c: Class, s: Student): Thing => ({
+  id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
+  cells: [
+    <Called name={s.name || s.email} id={s.account_name} />, s.account_name, <span title={s.problem}>{s.state}</span>,
+    <Link to={fleetLink({ account: s.account })} name={w.share(s.running, s.instances)} />, `${count(s.volume_gib)} GiB`,
+    money(s.spent, c.currency), budgetUse(s),
+  ],
+  deeds: studentDeeds(c, s),
+});
+
+function Actions({ of: c }: { of: Class }): VNode {
+  const [busy, wrong, run] = useWork();
+  const download = (): void => run(async () => save(`${c.name}-usage.csv`, await classUsage(c)));
+  return (
+    <span class="push row wrap">
+      <FormButton label={w.stop} form={() => stopForm(c.name)} />
+      <Wrong of={wrong} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
+      <FormButton label={w.change} form={() => settingsForm(c)} />
+      <FormButton label={w.delete} form={() => deleteForm(c.name)} />
+    </span>
+  );
+}
+
+function ClassPage({ name }: { name: string }): VNode {
+  const [c, wrong] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
+  if (!c) return <><h1>{name}</h1><Wrong of={c === null ? w.gone(name) : wrong} /></>;
+  const settings = [
+    [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
+    ...Object.entries(c.quotas).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
+  ];
+  return (
+    <>
+      <div class="head"><h1>{name}</h1>{c.state !== "deleting" && <Actions of={c} />}</div>
+      {c.state !== "active" && <p class="notice warn">{c.state === "ended" ? w.ended : w.deleting(c.size)}</p>}
+      <dl class="facts">{settings.map(([label, value]) => <><dt>{label}</dt><dd>{value || w.unset}</dd></>)}</dl>
+      <List global polled title={w.students} none={w.noStudents} columns={studentColumns}
+        load={async () => (await listStudents(name)).map((s) => studentRow(c, s))}
+        create={c.state === "active" ? [importForm(name), linksForm(name)] : []} />
+      {c.size > 0 && <CourseProgress ofClass={name} />}
+    </>
+  );
+}
+
+export function Classes({ name }: { name: string }): VNode {
+  const operator = useCloud().session?.operator === true;
+  const valid = /^[\p{L}\p{M}\p{N}._-]+$/u.test(name); // the name comes from the address, and goes into a command
+  if (operator && valid) return <Frame title={name} command={`mica class show ${name}`}><ClassPage name={name} /></Frame>;
+  const load = async (): Promise<Thing[]> => (await listClasses()).map(classRow);
+  return (
+    <Frame title={w.title} command="mica class list">
+      <div class="head"><h1>{w.title}</h1><p class="sum">{operator ? w.about : w.operatorOnly}</p></div>
+      {operator && <List global polled title={w.list} none={w.none} columns={classColumns} load={load} create={[createClassForm]} />}
+    </Frame>
+  );
+}

@@ -1,0 +1,63 @@
+/** The page behind a student's sign-in link. Only submitting a password uses up the link, so a mail scanner can open it. */
+import type { VNode } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { json, messageOf } from "../data/api.ts";
+import { Sheets } from "../parts/mark.tsx";
+import { Field, Wrong, useWork } from "../parts/parts.tsx";
+import { classWords } from "../words/classes.ts";
+
+const w = classWords.join;
+
+interface Invitation { readonly class: string; readonly name: string; readonly account: string; readonly account_name: string }
+
+/** Ignores the punctuation that mail programs add to a link, and removes the error code from a refusal. */
+const invitation = (password = ""): Promise<Invitation> =>
+  json<Invitation>("invitation", "POST", { Code: location.hash.match(/\w+/)?.[0] ?? "", Password: password })
+    .catch((e: unknown) => Promise.reject(new Error(messageOf(e).replace(/^\w+: /, ""))));
+
+function ChoosePassword({ of }: { of: Invitation }): VNode {
+  const first = useRef<HTMLInputElement>(null), second = useRef<HTMLInputElement>(null);
+  const [busy, wrong, run] = useWork();
+  const submit = (e: SubmitEvent): void => {
+    e.preventDefault();
+    run(async () => {
+      const password = first.current?.value ?? "";
+      if (password !== second.current?.value) throw new Error(w.differ);
+      await invitation(password);
+      const signIn = `/?${new URLSearchParams({ account: of.account_name, user: "root" })}`;
+      const login = { Account: of.account, User: "root", Password: password };
+      location.replace(await json("session", "POST", login).then(() => "/learn", () => signIn));
+    });
+  };
+  const input = (ref: typeof first) => (id: string): VNode =>
+    <input class="input" id={id} ref={ref} type="password" autocomplete="new-password" required />;
+  return (
+    <form class="stack" onSubmit={submit}>
+      <h2>{w.welcome(of.class)}{of.name !== "" && <>, <bdi>{of.name}</bdi></>}</h2>
+      <p>{w.later}</p>
+      <dl class="facts"><dt>{classWords.columns.account}</dt><dd><code>{of.account_name}</code></dd><dt>{w.user}</dt><dd><code>root</code></dd></dl>
+      <Field label={w.password} help={w.passwordHelp}>{input(first)}</Field>
+      <Field label={w.again}>{input(second)}</Field>
+      <Wrong of={wrong} />
+      <button class="btn main" disabled={busy}>{w.go}</button>
+    </form>
+  );
+}
+
+export function Join(): VNode {
+  const [invited, setInvited] = useState<Invitation | null>(null);
+  const [, wrong, run] = useWork();
+  useEffect(() => {
+    addEventListener("hashchange", () => location.reload()); // a new link was pasted into this tab
+    run(async () => setInvited(await invitation()));
+  }, []);
+  return (
+    <div class="door">
+      <main>
+        <h1 class="row"><Sheets />Mica</h1>
+        {wrong !== null && <><Wrong of={wrong} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
+        {invited !== null && <ChoosePassword of={invited} />}
+      </main>
+    </div>
+  );
+}
