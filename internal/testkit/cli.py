@@ -11,6 +11,7 @@ answer; a QUERY is JMESPath:
     QUERY > FILE          write the bytes of a binary value into a file
     fails CODE            the command is refused with that error
     newer ACTION          older command lines lack this action: leave it out there
+    newer SERVICE:ACTION  the same, if they lack the whole service
     as KEY SECRET         call with this access key
 
 The line "totp FILE" keeps the codes of the MFA device whose seed is in the file: $code0 of half a minute ago, up to $code3.
@@ -104,7 +105,7 @@ def step(command, notes):
     for note in notes:
         if m := re.fullmatch(r"newer (\S+)", note):
             if args[0] not in operations[service]:
-                called.add(f"-{models[service].signing_name}:{m[1]}")
+                called.add(f"-{m[1]}" if ":" in m[1] else f"-{models[service].signing_name}:{m[1]}")
                 return
         elif m := re.fullmatch(r"as (\S+) (\S+)", note):
             key = fill(m[1]), fill(m[2])

@@ -46,6 +46,7 @@ func NewAdvisor(metrics metric.Reader, types *ec2.TypeTable) *advice.Advisor {
 func (a api) register(r *kit.Registry) {
 	wire.Handle(r, wire.Spec{Service: hub.Service.Name, Name: "ListRecommendations", Resource: "*"}, a.list)
 	wire.Handle(r, wire.Spec{Service: hub.Service.Name, Name: "ListRecommendationSummaries", Resource: "*"}, a.summarize)
+	r.ResourcesOf(hub.Service.Name, func(*action.Call, string, wire.Input) []wire.Resource { return []wire.Resource{{ARN: "*"}} })
 }
 
 // kinds has AWS's terms for each kind of advice. AWS lacks the resource types ElasticIpAddress and EbsSnapshot.
