@@ -29,7 +29,7 @@ func New(env *kit.Env) kit.Service {
 	s := &service{env: env, hostQueries: make(chan struct{}, maxHostQueries)}
 	name := api.Service.Name
 	return kit.Service{API: api.Service, Register: func(r *kit.Registry) {
-		r.ResourcesOf(api.Service, func(*action.Call, string, wire.Input) []wire.Resource { return []wire.Resource{{ARN: "*"}} })
+		r.ResourcesOf(api.Service.Name, func(*action.Call, string, wire.Input) []wire.Resource { return []wire.Resource{{ARN: "*"}} })
 		wire.Handle(r, wire.Spec{Service: name, Name: "ListExercises", Resource: "exercise"}, listExercises)
 		wire.Handle(r, wire.Spec{Service: name, Name: "GetExercise", Resource: "exercise"}, getExercise)
 		wire.HandlePrepared(r, wire.Spec{Service: name, Name: "CheckStep", Resource: "step", Mutates: true}, s.runCheck, recordCheck)
