@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/billing/report"
 	"github.com/micacloud/mica/controlplane/services/costexplorer"
 	"github.com/micacloud/mica/controlplane/services/iam"
-	"github.com/micacloud/mica/controlplane/services/kit"
+	servicekit "github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -50,7 +50,7 @@ func monthReport(ctx context.Context, accounts int) (func() error, error) {
 			return nil, err
 		}
 	}
-	env := kit.Install(kit.Env{Operator: operator}, iam.New, costexplorer.New)
+	env := servicekit.Install(servicekit.Env{Operator: operator}, iam.New, costexplorer.New)
 	return func() error {
 		c := &action.Call{Tx: db.Stale().ReadOnly(), Context: ctx, Account: operator, Identity: action.Identity{Account: operator}}
 		in := &ce.GetCostAndUsageRequest{
@@ -60,7 +60,7 @@ func monthReport(ctx context.Context, accounts int) (func() error, error) {
 		}
 		groups := 0
 		for more := true; more; more = in.NextPageToken != nil {
-			page, err := kit.Do[ce.GetCostAndUsageResponse](env, c, "ce:GetCostAndUsage", in)
+			page, err := servicekit.Do[ce.GetCostAndUsageResponse](env, c, "ce:GetCostAndUsage", in)
 			if err != nil {
 				return err
 			}
