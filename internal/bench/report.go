@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -37,6 +38,31 @@ func reportScale(ctx context.Context, quick bool) (float64, float64, error) {
 				return err
 			})
 		})
+	return ours, tenSmall / 10, err
+}
+
+// firstReportScale is reportScale with a new cloud for each report. The store's cache of decoded rows is then empty in
+// both sizes, whereas a repeated report finds a larger share of the small cloud's rows there.
+func firstReportScale(ctx context.Context, quick bool) (float64, float64, error) {
+	round := func(clouds, accounts int) func() (time.Duration, error) {
+		return func() (_ time.Duration, err error) {
+			reports := make([]func() error, clouds)
+			for i := range reports {
+				if reports[i], err = monthReport(ctx, accounts); err != nil {
+					return 0, err
+				}
+			}
+			runtime.GC()
+			return timed(func() (err error) {
+				for _, run := range reports {
+					err = cmp.Or(err, run())
+				}
+				return err
+			})
+		}
+	}
+	accounts := pick(quick, 10, 100)
+	ours, tenSmall, err := turns(pick(quick, 1, 7), round(1, 10*accounts), round(10, accounts))
 	return ours, tenSmall / 10, err
 }
 
