@@ -31,9 +31,9 @@ export const costWords = {
 } as const;
 
 export const budgetWords = {
-  own: "Budgets of this account",
+  own: "Your budgets",
   noneOwn: "This account has no budgets. A budget notifies you when your cost or usage crosses a threshold.",
-  operators: "Budgets set by the operator",
+  operators: "Account budgets",
   noneOperators: "No account has a budget that stops its instances.",
   byOperator: "Set by the operator",
   name: "Name",
