@@ -55,6 +55,7 @@ func usageCommand() *cobra.Command {
 	c.Flags().String("class", "", "report only the accounts of this `class`")
 	c.Flags().BoolVar(&asCSV, "csv", false, "print the output as CSV")
 	c.MarkFlagsMutuallyExclusive("csv", "json")
+	_ = c.RegisterFlagCompletionFunc("class", completeClass)
 	groups := func(*cobra.Command) []string { return slices.Clone(adminapi.UsageGroups) }
 	for flag, source := range map[string]nameSource{"account": accountNames, "by": groups} {
 		_ = c.RegisterFlagCompletionFunc(flag, func(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
