@@ -88,7 +88,7 @@ var courseCases = map[string]courseCase{
 		wrongACLRule("--ingress --rule-number 90", "--rule-action deny --protocol -1 --cidr-block 0.0.0.0/0", "drops requests"),
 	}},
 
-	"snapshots/volume": {unsolved: "no volume named data", realView: "vdb", before: []mistake{{
+	"snapshots/volume": {unsolved: "no volume named data", realView: "vdf", before: []mistake{{
 		do: `loose=$(aws ec2 create-volume --size 1 --availability-zone ${AWS_REGION}b --query VolumeId --output text \
 			--tag-specifications 'ResourceType=volume,Tags=[{Key=Name,Value=data}]')`,
 		want: "The volume vol-", undo: `aws ec2 delete-volume --volume-id $loose`,
@@ -97,7 +97,7 @@ var courseCases = map[string]courseCase{
 		earlySnapshot("", "no ext4"),
 		earlySnapshot("sudo udevadm wait --timeout 120 /dev/vdb; sudo mkfs.ext4 /dev/vdb", "never mounted"),
 	}},
-	"snapshots/restore": {unsolved: "No volume was created", realView: "vdc", before: []mistake{{
+	"snapshots/restore": {unsolved: "No volume was created", realView: "vdg", before: []mistake{{
 		do:   `loose=$(aws ec2 create-volume --snapshot-id $snapshot --availability-zone $zone --query VolumeId --output text)`,
 		want: "is not attached", undo: `aws ec2 wait volume-available --volume-ids $loose; aws ec2 delete-volume --volume-id $loose`,
 	}}},
