@@ -17,7 +17,7 @@ func courseProgressCommand() *cobra.Command {
 		Use: "progress [CLASS]", Short: "Show the progress of all accounts, or of a class", Args: cobra.MaximumNArgs(1),
 		Long: "Show how many steps of each exercise the students have completed. Without a class, the list has the accounts\n" +
 			"that have completed a step. Run this command on a server.",
-		Example: "  mica course progress",
+		Example: "  mica course progress", ValidArgsFunction: completeClass,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := newAdminClient(cmd)
 			if err != nil {
