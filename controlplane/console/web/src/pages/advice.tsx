@@ -25,7 +25,7 @@ export function AdvicePage(): VNode {
   const [total, setTotal] = useState("");
   const columns = [
     [t.resource], ...(operator ? [[t.account, "p2"] as const] : []), ...(severalRegions ? [[t.region, "p3"] as const] : []),
-    [t.advice], [t.saving, "num"],
+    [t.advice], [t.saving, "num p2"],
   ] as const;
   const load = async (region: string): Promise<Thing[]> => {
     const { currency, items } = await (operator ? allAdvice() : ownAdvice(region));
@@ -34,7 +34,8 @@ export function AdvicePage(): VNode {
     return items.map((x) => ({
       id: x.resource, deeds: [],
       cells: [
-        <Resource of={x} />, ...(operator ? [x.account_name || x.account] : []), ...(severalRegions ? [x.region] : []),
+        <><Resource of={x} /><span class="sub">{amount(x.monthly_saving)}</span></>,
+        ...(operator ? [x.account_name || x.account] : []), ...(severalRegions ? [x.region] : []),
         <span class="long">{x.action}. <span class="quiet">{x.evidence}.</span></span>, amount(x.monthly_saving),
       ],
     }));
