@@ -30,8 +30,7 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 	}
 	for i := range store.Instances.By(tx, "account", account) {
 		running := i.Effective() == model.WantRunning
-		interrupted := i.Effective() == model.WantStopped && strings.HasPrefix(i.Reason.Code, "Server.Spot") // it would start again
-		if !running && !interrupted {
+		if !running && !startsAgain(tx, i) {
 			continue
 		}
 		if err := lifecycle.Stop(tx, i, false); err != nil {
@@ -48,6 +47,13 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 		}
 	}
 	return stopped, nil
+}
+
+// startsAgain reports whether a Spot request or a fault experiment would start a stopped instance. Neither does once the
+// instance has the reason CodeAccountStopped.
+func startsAgain(r store.Reader, i *model.Instance) bool {
+	return i.Effective() == model.WantStopped && i.Reason.Code != model.CodeAccountStopped &&
+		(strings.HasPrefix(i.Reason.Code, "Server.Spot") || store.Faults.Has(r, "resource", i.ID))
 }
 
 // holdGroup suspends a group's heldProcesses, and keeps the reasons of those that its owner has suspended.
