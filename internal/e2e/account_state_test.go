@@ -114,8 +114,6 @@ func TestAccountDeletionCleansTheHost(t *testing.T) {
 		"DeviceName=/dev/sdf,Ebs={VolumeSize=1,Encrypted=true,DeleteOnTermination=false}")
 	user.WaitState(id, "running")
 	described := user.must("DescribeInstances")
-		return member(user.must("DescribeImages", "Owner.1", "self"), "imageState") == "available"
-	})
 	if out, err := user.asUser("vpn", "add", "laptop", "--subnet", member(described, "subnetId"), "--output", "-"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -128,6 +126,8 @@ func TestAccountDeletionCleansTheHost(t *testing.T) {
 	user.WaitState(id, "stopped")
 	user.must("CreateImage", "InstanceId", id, "Name", "copy", "NoReboot", "true")
 	testkit.Wait(t, patience, "the image", func() bool {
+		return member(user.must("DescribeImages", "Owner.1", "self"), "imageState") == "available"
+	})
 	user.must("StartInstances", "InstanceId.1", id)
 	user.WaitState(id, "running")
 
