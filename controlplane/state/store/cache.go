@@ -33,6 +33,13 @@ type cached struct {
 	row     any
 }
 
+// Uncached keeps a table's rows out of the cache, which limits the number of its rows but not their size. It is for large rows
+// that are read in bulk.
+func (t *Table[R]) Uncached() *Table[R] {
+	t.uncached = true
+	return t
+}
+
 var cacheSeed = maphash.MakeSeed()
 
 // decode returns the row of an encoding. A row that was asked for by its key takes the place
@@ -60,7 +67,7 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	if !c.open(t, row) {
 		return row // the key may come
 	}
-	if asked || had == tag || had == 0 {
+	if !t.uncached && (asked || had == tag || had == 0) {
 		p.rows[i].Store(&cached{t, s, row})
 		p.tags[i].Store(tag)
 	}

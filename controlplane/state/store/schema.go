@@ -31,15 +31,16 @@ type Index[R any] struct {
 
 // table is a Table without its type.
 type table struct {
-	name    string
-	key     func(row any) string
-	new     func() any
-	since   int // the schema that it came with
-	indexes []index
-	slot    int    // of its tree in a db, of rows by their keys
-	codec   *codec // of its rows
-	secrets []secretField
-	header  tableHeader
+	name     string
+	key      func(row any) string
+	new      func() any
+	since    int // the schema that it came with
+	indexes  []index
+	slot     int    // of its tree in a db, of rows by their keys
+	codec    *codec // of its rows
+	secrets  []secretField
+	header   tableHeader
+	uncached bool
 }
 
 type index struct {

@@ -13,7 +13,7 @@ const UsageSettingsID = "settings"
 var (
 	// UsageDays has closed hours. OpenUsage has the usage that ended since, before commitments are applied.
 	// Both are keyed by UsageKey.
-	UsageDays = Define("usage_days", func(r *model.UsageDay) string { return UsageKey(r.Account, r.Day) }).Since(12)
+	UsageDays = Define("usage_days", func(r *model.UsageDay) string { return UsageKey(r.Account, r.Day) }).Since(12).Uncached()
 	OpenUsage = Define("open_usage", func(r *model.UsageDay) string { return UsageKey(r.Account, r.Day) }).Since(12)
 
 	UsageMarks    = Define("usage_marks", func(r *model.UsageMark) string { return Key(r.Account, r.Resource) }).Since(12)
