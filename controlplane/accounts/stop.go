@@ -2,16 +2,12 @@ package accounts
 
 import (
 	"cmp"
-	"maps"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
-
-// heldProcesses are the processes with which an Auto Scaling group would replace or terminate stopped instances.
-var heldProcesses = []string{"HealthCheck", "Launch", "Terminate"}
 
 // StopAll stops an account's instances in all regions, despite stop protection, and returns the IDs of those that were
 // running. It deletes nothing. The reason becomes their state reason. Calling it again writes nothing.
@@ -24,7 +20,7 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 	}
 	reason = cmp.Or(reason, "The operator stopped all instances of the account")
 	for g := range store.ScalingGroups.Prefix(tx, "name", store.Key(account, "")) {
-		if err := holdGroup(tx, g, reason); err != nil {
+		if err := lifecycle.HoldGroup(tx, g, reason); err != nil {
 			return nil, err
 		}
 	}
@@ -54,18 +50,4 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 func startsAgain(r store.Reader, i *model.Instance) bool {
 	return i.Effective() == model.WantStopped && i.Reason.Code != model.CodeAccountStopped &&
 		(strings.HasPrefix(i.Reason.Code, "Server.Spot") || store.Faults.Has(r, "resource", i.ID))
-}
-
-// holdGroup suspends a group's heldProcesses, and keeps the reasons of those that its owner has suspended.
-func holdGroup(tx *store.Tx, g *model.ScalingGroup, reason string) error {
-	next := *g
-	next.Suspended = map[string]string{}
-	for _, process := range heldProcesses {
-		next.Suspended[process] = "Administrative suspension: " + reason
-	}
-	maps.Copy(next.Suspended, g.Suspended)
-	if g.Deleting || len(next.Suspended) == len(g.Suspended) {
-		return nil
-	}
-	return store.ScalingGroups.Put(tx, &next)
 }
