@@ -175,6 +175,8 @@ var few = map[string]string{
 	"UpdateLifecyclePolicy":                     "four schedules of one policy",
 	"CompleteSnapshot":                          "its number is a number in one row",
 	"CreateDhcpOptions":                         "four servers of a kind",
+	"CreateExperimentTemplate":                  "a template is one row of at most 64 KiB",
+	"UpdateExperimentTemplate":                  "a template is one row of at most 64 KiB",
 	"CreatePlacementGroup":                      "seven partitions",
 	"CreateCapacityReservation":                 "its number is a number in one row",
 	"PurchaseReservedInstancesOffering":         "its number is a number in one row",

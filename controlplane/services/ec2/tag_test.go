@@ -58,6 +58,8 @@ func (w *world) oneOfEach() map[string]string {
 			id := ids.New(t.Kind.Prefix)
 			if t.Kind.Prefix == ids.Fleet || t.Kind.Prefix == ids.SpotFleet {
 				id = t.Kind.Prefix + "-" + ids.UUID()
+			} else if t.Kind.Prefix == "" {
+				id = ids.UUID()
 			}
 			out[t.ResourceType] = id
 			put := reflect.ValueOf(t.Table).MethodByName("Put")
