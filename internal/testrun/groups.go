@@ -32,7 +32,7 @@ var groups = []group{
 		covers:  []string{"controlplane/backup", "hostagent/snapshot", "imagestore/repository", "internal/backupkey", "internal/backuptest"},
 	},
 	{
-		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript", minutes: 17, parallel: 2,
+		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript", minutes: 20, parallel: 2,
 		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
 		covers: []string{
 			"controlplane/services/ec2", "controlplane/api/wire", "controlplane/services/iam", "controlplane/services/elbv2",
@@ -40,12 +40,12 @@ var groups = []group{
 		},
 	},
 	{
-		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 22,
+		name: testkit.GroupConsole, about: "the web console in a browser", minutes: 27,
 		prepare: []string{install + "long-console", "make -s node", "cd controlplane/console && go run ./generate -check"},
 		covers:  []string{"controlplane/console"},
 	},
 	{
-		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command", minutes: 43, parallel: 2,
+		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course", minutes: 53, parallel: 2,
 		prepare: []string{"deploy/cached-guest.sh debian", "deploy/install-session-plugin.sh"},
 		covers: []string{
 			"deploy/debian-guest", "deploy/build-debian-image.sh", "hostagent/imds", "hostagent/dhcp",
