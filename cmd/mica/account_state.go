@@ -48,7 +48,9 @@ func accountStateCommands() []*cobra.Command {
 	}
 }
 
-func accountRoute(account, verb string) string { return "/v1/accounts/" + url.PathEscape(account) + "/" + verb }
+func accountRoute(account, verb string) string {
+	return "/v1/accounts/" + url.PathEscape(account) + "/" + verb
+}
 
 // changeAccountCommand completes a command that posts to the route with its name.
 func changeAccountCommand(c *cobra.Command) *cobra.Command {

@@ -97,7 +97,9 @@ func refusal(status int, body []byte) error {
 	if e := apierr.FromResponse(status, body); e != nil {
 		return e
 	}
-	var query struct{ Error struct{ Code, Message string } }
+	var query struct {
+		Error struct{ Code, Message string }
+	}
 	if xml.Unmarshal(body, &query) == nil && query.Error.Code != "" {
 		return &apierr.Error{Code: query.Error.Code, Message: query.Error.Message, Status: status}
 	}
