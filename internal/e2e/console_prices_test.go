@@ -33,7 +33,7 @@ func TestConsolePrices(t *testing.T) {
 	o.Inspect("commitments")
 
 	o.Click("Prices")
-	o.ClickInRow("active", "End…")
+	o.ClickInRow("active", "End")
 	o.Submit()
 	o.Sees("retired")
 }

@@ -15,11 +15,11 @@ const summaryRows = async (region: string): Promise<Thing[]> => (await monthlyUs
 }));
 
 const purchaseRows = async (region: string): Promise<Thing[]> => (await purchases(region)).map((x) => ({
-  id: x.id, cells: [x.description, String(x.count), x.price, x.state, x.end.slice(0, 10)], deeds: [],
+  id: x.id, cells: [<span class="reason">{x.description}</span>, String(x.count), x.price, x.state, x.end.slice(0, 10)], deeds: [],
 }));
 
 const offeringRows = async (region: string): Promise<Thing[]> => (await offerings(region)).map((x) => ({
-  id: x.id, cells: [x.description, x.price], deeds: [formDeed(o.buy, () => buyForm(x))],
+  id: x.id, cells: [<span class="reason">{x.description}</span>, x.price], deeds: [formDeed(o.buy, () => buyForm(x))],
 }));
 
 export const Commitments = (): VNode => (

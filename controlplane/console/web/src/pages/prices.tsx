@@ -26,11 +26,11 @@ async function priceRows(): Promise<Thing[]> {
 }
 
 const offeringRows = async (): Promise<Thing[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
-  id, cells: [description], deeds: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
+  id, cells: [<span class="reason">{description}</span>], deeds: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
 }));
 
 const purchaseRows = async (): Promise<Thing[]> => (await json<Purchase[]>("operator/commitments")).map((x) => ({
-  id: x.id, cells: [x.account_name, x.offering.description, String(x.count), x.state, x.end.slice(0, 10)],
+  id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
   deeds: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
 }));
 
