@@ -47,8 +47,8 @@ var Foreign = map[string][]string{
 	"EnableAllowedImagesSettings": {}, "DisableAllowedImagesSettings": {}, "GetAllowedImagesSettings": {}, "ReplaceImageCriteriaInAllowedImagesSettings": {},
 	"DescribeInstanceTopology":      {"InvalidInstanceID.NotFound InstanceId.1={i}", "InvalidPlacementGroup.Unknown GroupName.1={placement-group}"},
 	"DescribeInstanceTypeOfferings": {}, "DescribeInstanceTypes": {}, "CreatePlacementGroup": {}, "CreateCapacityReservation": {},
-	"DescribeReservedInstancesOfferings": {"InvalidReservedInstancesOfferingId ReservedInstancesOfferingId.1={cr}"},
-	"PurchaseReservedInstancesOffering":  {"InvalidReservedInstancesOfferingId ReservedInstancesOfferingId={cr}&InstanceCount=1"},
+	"DescribeReservedInstancesOfferings": {"InvalidReservedInstancesOfferingId ReservedInstancesOfferingId.1=x"},
+	"PurchaseReservedInstancesOffering":  {"InvalidReservedInstancesOfferingId ReservedInstancesOfferingId=x&InstanceCount=1"},
 	"DescribeReservedInstances":          {"OK Filter.1.Name=state&Filter.1.Value.1=active"},
 
 	"AllocateHosts":                {"Unsupported AvailabilityZone=x&InstanceType=t3.nano&AssetId.1=x"},
