@@ -2,6 +2,7 @@ package ec2bench
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -44,6 +45,8 @@ func (c *Cloud) Lifetime(ctx context.Context, withLedger bool) (launch, terminat
 		}
 		return time.Since(began)
 	}
+	timed(func(tx *store.Tx) error { return tx.Raise(store.Schema) })
+	before := c.replica.View()
 	var id string
 	report := func(phase model.Phase) func(*store.Tx) error {
 		return func(tx *store.Tx) error {
@@ -61,5 +64,8 @@ func (c *Cloud) Lifetime(ctx context.Context, withLedger bool) (launch, terminat
 	}, report(model.PhasePreparing), report(model.PhaseRunning))
 	termination = timed(func(tx *store.Tx) error { return lifecycle.Terminate(tx, store.Instances.Get(tx, id), false) },
 		report(model.PhaseEnded), report(model.PhaseReleased))
+	if err == nil && withLedger && store.OpenUsage.Same(before, c.replica.View()) {
+		err = errors.New("the ledger recorded nothing")
+	}
 	return launch, termination, err
 }
