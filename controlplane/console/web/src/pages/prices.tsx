@@ -20,7 +20,7 @@ const post = (path: string, command: string) => async (): Promise<void> => {
 async function priceRows(): Promise<Thing[]> {
   const { currency, prices } = await json<{ currency: string; prices: Price[] }>("operator/prices");
   return prices.map((x) => ({
-    id: x.name, cells: [x.name, `${x.price} ${currency}`, x.unit],
+    id: x.name, cells: [<span class="reason">{x.name}</span>, `${x.price} ${currency}`, x.unit],
     deeds: [formDeed(w.edit, () => priceForm(x)), ...(x.default ? [] : [{ name: w.reset, run: () => setPrice(x.name, null) }])],
   }));
 }
@@ -38,7 +38,7 @@ export function Prices(): VNode {
   if (useCloud().session?.operator !== true) return <CostsFrame command="mica price ls"><p class="why">{w.operatorOnly}</p></CostsFrame>;
   return (
     <CostsFrame command="mica price ls">
-      <List global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per]]} load={priceRows} />
+      <List global polled title={w.title} none={w.none} create={[priceForm(), currencyForm]} columns={[[w.name], [w.price, "num"], [w.per, "p2"]]} load={priceRows} />
       <p class="why">{w.about}</p>
       <List global polled title={o.title} none={o.none} create={[offeringForm]} columns={[[o.offering]]} load={offeringRows} />
       <List global polled title={p.all} none={p.none} columns={[[p.account], [o.offering], [p.count, "num p2"], [p.state], [p.ends, "p2"]]} load={purchaseRows} />
