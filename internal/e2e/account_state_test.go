@@ -159,7 +159,8 @@ func (m *Mica) runsOpenVPN() bool {
 	})
 }
 
-// onHost returns the files, namespaces, links and routes that contain one of the texts. Console logs are kept on purpose.
+// onHost returns the files, namespaces, links and routes that contain one of the texts. It omits the boot record and the
+// console log, which the agent keeps for seven days after any termination.
 func (m *Mica) onHost(texts ...string) []string {
 	network, err := exec.Command("sh", "-ec", "ip netns; ip -br link; ip route show table all").Output()
 	if err != nil {
@@ -167,7 +168,7 @@ func (m *Mica) onHost(texts ...string) []string {
 	}
 	all := strings.Split(string(network), "\n")
 	_ = filepath.WalkDir(m.Dir, func(path string, d fs.DirEntry, err error) error { // files vanish during the walk
-		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "console.log") {
+		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "console.log") && d.Name() != "boot.json" && d.Name() != "disk-deleted" {
 			all = append(all, path)
 		}
 		return nil
