@@ -14,7 +14,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -252,7 +251,7 @@ func resourceTags(c *action.Call, a arn.ARN) model.Tags {
 		return nil
 	}
 	for _, t := range taggables {
-		if t.ResourceType == resourceType && ids.Valid(t.Kind.Prefix, id) {
+		if t.ResourceType == resourceType && t.Kind.Valid(id) {
 			tags, _ := t.Get(c, id)
 			return tags
 		}
