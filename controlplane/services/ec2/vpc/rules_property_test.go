@@ -296,7 +296,7 @@ func TestAcceptedPermissionsAreSound(t *testing.T) {
 		switch r.protocol {
 		case "tcp", "udp":
 			sound = sound && 0 <= r.from && r.from <= r.to && r.to <= 65535
-		case "icmp":
+		case "icmp", "icmpv6":
 			sound = sound && -1 <= r.from && r.from <= 254 && -1 <= r.to && r.to <= 255 && (r.from >= 0 || r.to == -1)
 		case "-1":
 			sound = sound && r.from == -1 && r.to == -1
