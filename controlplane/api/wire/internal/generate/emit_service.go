@@ -161,20 +161,3 @@ func (g *generator) smallest(name string) any {
 	}
 	return max(least, 1) // times are numbers too
 }
-
-// table emits the tests of the types against Amazon's own client, and how they make a request
-// and an answer of each action.
-func (g *generator) table(pkg, path string) {
-	g.printf("\nimport (\n\"testing\"\n\n\t%q\n\t%q\n\t%q\n\t%q\n)\n", module+path, module+"/controlplane/api/wire/protocol", module+"/controlplane/api/wire/query", module+"/controlplane/api/wire/wiretest")
-	g.printf("\nfunc TestDecodeWhatBotocoreSends(t *testing.T) { wiretest.Requests(t, %s.Service, table) }\n", pkg)
-	g.printf("\nfunc TestBotocoreReadsWhatWeEncode(t *testing.T) { wiretest.Answers(t, %s.Service, table) }\n", pkg)
-	g.printf("\nvar table = wiretest.Table{\n")
-	for _, a := range g.actions {
-		op, out := g.Operations[a], a+"Result"
-		if op.Output != nil {
-			out = op.Output.Shape
-		}
-		g.printf("\t%q: func() (query.Decodable, protocol.Output) { return new(%s.%s), new(%s.%s) },\n", a, pkg, op.Input.Shape, pkg, out)
-	}
-	g.printf("}\n")
-}

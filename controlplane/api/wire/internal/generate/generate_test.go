@@ -21,11 +21,14 @@ func TestCommittedCodeIsCurrent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	files := map[string]int{testDir: 1} // at least
 	for _, s := range services {
-		folder := s.dir()
+		files[s.dir()] = 4
+	}
+	for folder, least := range files {
 		want := generated(t, filepath.Join(out, folder))
 		have := generated(t, filepath.Join(committed, folder))
-		if len(want) < 5 {
+		if len(want) < least {
 			t.Errorf("%s: %d files", folder, len(want))
 		}
 		for name, text := range want {

@@ -38,6 +38,8 @@ func (s *service) dir() string {
 	return s.name
 }
 
+func (s *service) importPath() string { return path.Join(module, "controlplane/api/wire/gen", s.dir()) }
+
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("generate: ")
@@ -58,6 +60,8 @@ func run(actionsFile, out string) error {
 	if err != nil {
 		return err
 	}
+
+	var tests testTables
 	for _, s := range wanted {
 		m, err := load(s.name)
 		if err != nil {
@@ -75,9 +79,14 @@ func run(actionsFile, out string) error {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
 		g.service, g.named, g.list = s, named, list
-		if err := g.write(filepath.Join(out, s.dir()), path.Join("/controlplane/api/wire/gen", s.dir())); err != nil {
+		if err := g.write(filepath.Join(out, s.dir()), s.importPath()); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
+		tests.add(g)
+	}
+
+	if err := tests.write(filepath.Join(out, testDir)); err != nil {
+		return err
 	}
 	return writeGo(filepath.Join(out, "restxml_gen.go"), fmt.Appendf(nil, restXMLFile, models.RESTXML()))
 }
@@ -101,18 +110,13 @@ func (g *generator) write(folder, importPath string) error {
 		"decode_gen.go":     g.decoders,
 		"encode_gen.go":     g.encoders,
 		"operations_gen.go": g.operations,
-		"table_gen_test.go": func() error { g.table(pkg, importPath); return nil },
 	} {
 		g.buf.Reset()
-		clause := pkg
-		if strings.HasSuffix(name, "_test.go") {
-			clause += "_test"
-		}
 		g.printf("// Code generated from gen/models and gen/members/%s.txt; DO NOT EDIT.\n\n", g.service.name)
 		if name == "types_gen.go" && g.service.name != "ec2" {
 			g.printf("// Package %s holds the generated types of %s; see package gen.\n", pkg, g.Metadata.FullName)
 		}
-		g.printf("package %s\n", clause)
+		g.printf("package %s\n", pkg)
 		if err := emit(); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}

@@ -1,0 +1,2 @@
+// Package gentest compares the generated types of all services with botocore, in one test binary.
+package gentest
