@@ -16,7 +16,7 @@ func authorizeAnonymous(c *action.Call, want wire.Access) error {
 	if err := checkEndpointPolicy(c, want); err != nil {
 		return err
 	}
-	principal, common, err := endpointCaller(c)
+	principal, common, err := CallerContext(c)
 	if err != nil {
 		return err
 	}

@@ -100,7 +100,7 @@ func (*Access) Trusts(r store.Reader, role *model.Identity, service, source stri
 	if err != nil {
 		return false, err
 	}
-	ctx := serviceContext(role, service, source)
+	ctx := ServiceContext(role, service, source)
 	if service == "vmie.amazonaws.com" { // the usual trust policy for imports and exports requires this ID
 		ctx.Set("sts:ExternalId", "vmimport")
 	}

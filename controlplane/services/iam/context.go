@@ -153,8 +153,8 @@ func setTime(out policy.Context) {
 	out.Set("aws:EpochTime", strconv.FormatInt(now.Unix(), 10))
 }
 
-// serviceContext returns the condition keys of a service that assumes a role for the resource with the ARN source.
-func serviceContext(role *model.Identity, service, source string) policy.Context {
+// ServiceContext returns the condition keys of a service that assumes a role for the resource with the ARN source.
+func ServiceContext(role *model.Identity, service, source string) policy.Context {
 	out := policy.Context{}
 	out.Set("aws:SourceAccount", role.Account)
 	out.Set("aws:SourceArn", source)

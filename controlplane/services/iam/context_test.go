@@ -1,4 +1,4 @@
-package iam
+package iam_test
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -18,8 +19,9 @@ import (
 func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 	db, owner := store.NewMemory(), model.Owned{Account: "111111111111", Region: "r"}
 	instance := &model.Instance{ID: "i-1", Owned: owner, Interfaces: []string{"eni-1"}}
+	user := &model.Identity{ID: "AIDA1", Account: owner.Account, Kind: model.IAMUser, Name: "amy"}
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) error {
-		return errors.Join(store.VPCs.Put(tx, &model.VPC{ID: "vpc-1", Owned: owner}), store.Instances.Put(tx, instance),
+		return errors.Join(store.VPCs.Put(tx, &model.VPC{ID: "vpc-1", Owned: owner}), store.Instances.Put(tx, instance), store.Identities.Put(tx, user),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-1", Owned: owner, VPC: "vpc-1", PrivateIP: netip.MustParseAddr("10.0.0.4")}))
 	})
 	if err != nil {
@@ -27,21 +29,24 @@ func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 	}
 	session := &action.Session{Name: "s", MFA: time.Now(), Provider: "p", Instance: instance.ARN(), Tags: map[string]string{"team": "a"}}
 	for _, key := range []string{"aws:SourceIdentity", "id.example:sub", "id.example:aud", "id.example:amr"} { // as sts does
-		SetSessionKey(session, key, "x")
+		iam.SetSessionKey(session, key, "x")
 	}
-	user := &model.Identity{ID: "AIDA1", Account: owner.Account, Kind: model.IAMUser, Name: "amy"}
-	set := serviceContext(user, "ec2.amazonaws.com", instance.ARN())
-	for _, from := range []action.Identity{{From: "192.0.2.1", Agent: "cli", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", Endpoint: "vpce-1", VPC: "vpc-1"}} {
-		who := &caller{Principal: principalOf(user), Identity: user, session: session}
-		set = set.With(who.context(&action.Call{Tx: db.Stale().ReadOnly(), Identity: from}))
+	set := iam.ServiceContext(user, "ec2.amazonaws.com", instance.ARN())
+	for _, from := range []action.Identity{{From: "198.51.100.1", Agent: "cli", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", Endpoint: "vpce-1", VPC: "vpc-1"}} {
+		from.Account, from.User, from.Session = owner.Account, user.Name, session
+		_, keys, err := iam.CallerContext(&action.Call{Tx: db.Stale().ReadOnly(), Identity: from})
+		if err != nil {
+			t.Fatal(err)
+		}
+		set = set.With(keys)
 	}
 	keys := slices.Collect(maps.Keys(set))
 	for _, key := range keys {
-		if !slices.ContainsFunc(CallerKeys, func(pattern string) bool { return authref.Match(pattern, key) }) {
+		if !slices.ContainsFunc(iam.CallerKeys, func(pattern string) bool { return authref.Match(pattern, key) }) {
 			t.Errorf("CallerKeys lacks %s", key)
 		}
 	}
-	for _, pattern := range CallerKeys {
+	for _, pattern := range iam.CallerKeys {
 		if !slices.ContainsFunc(keys, func(key string) bool { return authref.Match(pattern, key) }) {
 			t.Errorf("CallerKeys has %s, which is not set", pattern)
 		}

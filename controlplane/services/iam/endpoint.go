@@ -32,7 +32,7 @@ func checkEndpointPolicy(c *action.Call, want wire.Access) error {
 	if err != nil {
 		return err
 	}
-	principal, common, err := endpointCaller(c)
+	principal, common, err := CallerContext(c)
 	if err != nil {
 		return err
 	}
@@ -63,8 +63,8 @@ func isEndpointAction(e *model.VPCEndpoint, name string) bool {
 	return strings.HasPrefix(name, prefix+":")
 }
 
-// endpointCaller returns the caller and its condition keys. Only the principal "*" matches an unsigned request.
-func endpointCaller(c *action.Call) (policy.Principal, policy.Context, error) {
+// CallerContext returns the caller and its condition keys. Only the principal "*" matches an unsigned request.
+func CallerContext(c *action.Call) (policy.Principal, policy.Context, error) {
 	if c.Identity.IsNobody() {
 		keys := policy.Context{}
 		setTime(keys)

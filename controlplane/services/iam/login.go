@@ -198,13 +198,13 @@ func prepareChange(ctx context.Context, in *iam.ChangePasswordRequest) (any, err
 	if err != nil {
 		return nil, err
 	}
-	if err := guessing.begin(l.ID, c.Now()); err != nil {
+	if err := guessing.Begin(l.ID, c.Now()); err != nil {
 		return nil, err
 	}
 	if right, err := hasHash(ctx, l.Hash, *in.OldPassword); err != nil || !right {
 		return nil, cmp.Or[error](err, apierr.WithStatus(http.StatusForbidden, "AccessDenied", "The old password was incorrect."))
 	}
-	guessing.right(l.ID)
+	guessing.Right(l.ID)
 	return newPassword(ctx, passwordPolicy(c.Tx, c.Account), l, *in.NewPassword)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	gen "github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/internal/proof"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -96,7 +97,7 @@ func device(w *world, user string) (serial string, next func() string) {
 	step := time.Now().Unix()/30 - 2
 	next = func() string {
 		step++
-		return iam.CodeOf(seed, step)
+		return proof.Code(seed, step)
 	}
 	w.refuses("InvalidAuthenticationCode", "not valid", "EnableMFADevice", "UserName", user, "SerialNumber", *d.SerialNumber, "AuthenticationCode1", "000000", "AuthenticationCode2", "000000")
 	w.does("EnableMFADevice", "UserName", user, "SerialNumber", *d.SerialNumber, "AuthenticationCode1", next(), "AuthenticationCode2", next())

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/internal/proof"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -155,7 +156,7 @@ func enableDevice(c *action.Call, in *iam.EnableMFADeviceRequest) (*iam.EnableMF
 	if err := limit("MFADevicesPerUser", len(devicesOf(c.Tx, c.Account, holder)), maxDevices); err != nil {
 		return nil, err
 	}
-	enabled, ok := synchronise(d, *in.AuthenticationCode1, *in.AuthenticationCode2, c.Now())
+	enabled, ok := proof.Synchronise(d, *in.AuthenticationCode1, *in.AuthenticationCode2, c.Now())
 	if !ok {
 		return nil, errCode()
 	}
@@ -191,14 +192,14 @@ func resyncDevice(c *action.Call, in *iam.ResyncMFADeviceRequest) (*iam.ResyncMF
 	if err != nil {
 		return nil, err
 	}
-	if err := guessing.begin(old.ID, c.Now()); err != nil {
+	if err := guessing.Begin(old.ID, c.Now()); err != nil {
 		return nil, err
 	}
-	d, ok := synchronise(old, *in.AuthenticationCode1, *in.AuthenticationCode2, c.Now())
+	d, ok := proof.Synchronise(old, *in.AuthenticationCode1, *in.AuthenticationCode2, c.Now())
 	if !ok {
 		return nil, errCode()
 	}
-	guessing.right(old.ID)
+	guessing.Right(old.ID)
 	return nil, store.MFADevices.Put(c.Tx, d)
 }
 
@@ -248,12 +249,12 @@ func useCode(tx *store.Tx, held []*model.MFADevice, code string) error {
 	if len(held) == 0 {
 		return nil
 	}
-	if err := guessing.begin(held[0].ID, tx.Now()); err != nil {
+	if err := guessing.Begin(held[0].ID, tx.Now()); err != nil {
 		return err
 	}
 	for _, d := range held {
-		if used, ok := use(d, code, tx.Now()); ok {
-			guessing.right(held[0].ID)
+		if used, ok := proof.UseCode(d, code, tx.Now()); ok {
+			guessing.Right(held[0].ID)
 			return store.MFADevices.Put(tx, used)
 		}
 	}

@@ -10,10 +10,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/accountname"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/services/iam/internal/proof"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 )
+
+// guessing counts the wrong passwords and codes of all accounts.
+var guessing proof.Throttle
 
 // SignIn is what somebody enters the web console with.
 type SignIn struct {
@@ -47,13 +51,13 @@ func EnterConsole(ctx context.Context, db store.DB, in SignIn) (*action.Identity
 	if l != nil {
 		whose, hash = l.ID, l.Hash
 	}
-	if err := guessing.begin(whose, now); err != nil {
+	if err := guessing.Begin(whose, now); err != nil {
 		return nil, err
 	}
 	if right, err := hasHash(ctx, hash, in.Password); err != nil || !right || l == nil {
 		return nil, cmp.Or[error](err, wrong)
 	}
-	guessing.right(whose)
+	guessing.Right(whose)
 	devices := devicesOf(v, l.Account, l.Holder)
 	if len(devices) > 0 && in.Code == "" {
 		return nil, apierr.WithStatus(http.StatusForbidden, CodeWanted, "Enter the code from your MFA device.")

@@ -1,4 +1,5 @@
-package iam
+// Package proof checks the one-time codes of MFA devices, and slows down guesses at codes and passwords.
+package proof
 
 import (
 	"crypto/hmac"
@@ -14,7 +15,8 @@ import (
 // Codes are those of RFC 6238 as all apps make them: SHA-1, 30 seconds, six digits.
 const codeSeconds = 30
 
-func codeOf(seed []byte, step int64) string {
+// Code returns the code that a device with a seed shows in a step of 30 seconds.
+func Code(seed []byte, step int64) string {
 	mac := hmac.New(sha1.New, seed)
 	_, _ = mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step))) // hashes do not fail
 	sum := mac.Sum(nil)
@@ -25,12 +27,12 @@ func codeOf(seed []byte, step int64) string {
 func stepAt(now time.Time) int64 { return now.Unix() / codeSeconds }
 
 func isCode(seed []byte, step int64, code string) bool {
-	return subtle.ConstantTimeCompare([]byte(codeOf(seed, step)), []byte(code)) == 1
+	return subtle.ConstantTimeCompare([]byte(Code(seed, step)), []byte(code)) == 1
 }
 
-// use returns the device after a code of it was used: none counts twice, and none from before it. A device's
+// UseCode returns the device after a code of it was used: none counts twice, and none from before it. A device's
 // clock may be a step off from what it was last.
-func use(d *model.MFADevice, code string, now time.Time) (*model.MFADevice, bool) {
+func UseCode(d *model.MFADevice, code string, now time.Time) (*model.MFADevice, bool) {
 	expected := stepAt(now) + d.Drift
 	for _, step := range []int64{expected, expected - 1, expected + 1} {
 		if step > d.Step && isCode(d.Seed, step, code) {
@@ -45,8 +47,8 @@ func use(d *model.MFADevice, code string, now time.Time) (*model.MFADevice, bool
 // syncSteps is how far a device's clock may be off when it is enabled or synchronised: ten minutes.
 const syncSteps = 20
 
-// synchronise returns the device after two codes of it, one right after the other.
-func synchronise(d *model.MFADevice, first, second string, now time.Time) (*model.MFADevice, bool) {
+// Synchronise returns the device after two codes of it, one right after the other.
+func Synchronise(d *model.MFADevice, first, second string, now time.Time) (*model.MFADevice, bool) {
 	for step := stepAt(now) - syncSteps; step <= stepAt(now)+syncSteps; step++ {
 		if step > d.Step && isCode(d.Seed, step, first) && isCode(d.Seed, step+1, second) {
 			out := *d

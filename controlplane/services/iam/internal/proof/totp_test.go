@@ -1,4 +1,4 @@
-package iam
+package proof
 
 import (
 	"testing"
@@ -10,7 +10,7 @@ import (
 // The codes of RFC 6238's appendix B, with its last six digits.
 func TestCodes(t *testing.T) {
 	for at, want := range map[int64]string{59: "287082", 1111111109: "081804", 1111111111: "050471", 1234567890: "005924", 2000000000: "279037", 20000000000: "353130"} {
-		if got := codeOf([]byte("12345678901234567890"), at/codeSeconds); got != want {
+		if got := Code([]byte("12345678901234567890"), at/codeSeconds); got != want {
 			t.Errorf("at %d: %s, want %s", at, got, want)
 		}
 	}
@@ -21,25 +21,25 @@ func TestCodesCountOnce(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	step := now.Unix() / codeSeconds
 	d := &model.MFADevice{Seed: []byte("seed")}
-	if _, ok := synchronise(d, codeOf(d.Seed, step-30), codeOf(d.Seed, step-29), now); ok {
+	if _, ok := Synchronise(d, Code(d.Seed, step-30), Code(d.Seed, step-29), now); ok {
 		t.Error("codes of a quarter of an hour ago were taken")
 	}
-	if _, ok := synchronise(d, codeOf(d.Seed, step), codeOf(d.Seed, step+2), now); ok {
+	if _, ok := Synchronise(d, Code(d.Seed, step), Code(d.Seed, step+2), now); ok {
 		t.Error("codes that do not follow each other were taken")
 	}
-	d, ok := synchronise(d, codeOf(d.Seed, step+9), codeOf(d.Seed, step+10), now)
+	d, ok := Synchronise(d, Code(d.Seed, step+9), Code(d.Seed, step+10), now)
 	if !ok || d.Drift != 10 {
 		t.Fatalf("a device that is five minutes ahead: %+v", d)
 	}
-	if _, ok := use(d, codeOf(d.Seed, step+10), now); ok {
+	if _, ok := UseCode(d, Code(d.Seed, step+10), now); ok {
 		t.Error("a code was taken twice")
 	}
-	next, ok := use(d, codeOf(d.Seed, step+11), now)
+	next, ok := UseCode(d, Code(d.Seed, step+11), now)
 	if !ok {
 		t.Fatal("the next code was refused")
 	}
-	for _, wrong := range []string{codeOf(d.Seed, step+11), codeOf(d.Seed, step+20), codeOf(d.Seed, step), "", "12345"} {
-		if _, ok := use(next, wrong, now); ok {
+	for _, wrong := range []string{Code(d.Seed, step+11), Code(d.Seed, step+20), Code(d.Seed, step), "", "12345"} {
+		if _, ok := UseCode(next, wrong, now); ok {
 			t.Errorf("%q was taken", wrong)
 		}
 	}
@@ -47,9 +47,9 @@ func TestCodesCountOnce(t *testing.T) {
 
 // Guesses are slowed down, also those at one moment, until one is right.
 func TestGuesses(t *testing.T) {
-	var g guesses
+	var g Throttle
 	now := time.Unix(1_800_000_000, 0)
-	try := func() bool { return g.begin("amy", now) == nil }
+	try := func() bool { return g.Begin("amy", now) == nil }
 	for range freeGuesses {
 		if !try() {
 			t.Fatal("refused too early")
@@ -67,7 +67,7 @@ func TestGuesses(t *testing.T) {
 	if now = now.Add(firstPause); !try() {
 		t.Error("the second pause has no end")
 	}
-	g.right("amy")
+	g.Right("amy")
 	for range 2 {
 		if !try() {
 			t.Error("who was right is still slowed down")

@@ -1,4 +1,4 @@
-package iam
+package proof
 
 import (
 	"net/http"
@@ -8,9 +8,8 @@ import (
 	"github.com/micacloud/mica/internal/apierr"
 )
 
-// guesses slows down who tries passwords or codes. It is in the memory of the server that leads, where
-// all of them are checked.
-type guesses struct {
+// Throttle slows down repeated attempts at a password or code. It is in the memory of the leader, which checks them all.
+type Throttle struct {
 	mu sync.Mutex
 	by map[string]*guessed
 }
@@ -27,8 +26,8 @@ const (
 	guessesOfMany = 10000 // whose guesses are remembered
 )
 
-// begin counts a guess as a wrong one until right takes it back, so that guesses at one moment count, too.
-func (g *guesses) begin(whose string, now time.Time) error {
+// Begin counts a guess as a wrong one until Right takes it back, so that guesses at one moment count, too.
+func (g *Throttle) Begin(whose string, now time.Time) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	one := g.by[whose]
@@ -48,7 +47,7 @@ func (g *guesses) begin(whose string, now time.Time) error {
 }
 
 // forget makes room for one more.
-func (g *guesses) forget(now time.Time) {
+func (g *Throttle) forget(now time.Time) {
 	if g.by == nil {
 		g.by = map[string]*guessed{}
 	}
@@ -65,11 +64,9 @@ func (g *guesses) forget(now time.Time) {
 	}
 }
 
-func (g *guesses) right(whose string) {
+// Right forgets the failed attempts after a correct one.
+func (g *Throttle) Right(whose string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	delete(g.by, whose)
 }
-
-// guessing has the guesses at all accounts.
-var guessing guesses

@@ -1,4 +1,0 @@
-package iam
-
-// CodeOf returns the code that a device with a seed shows at a step.
-var CodeOf = codeOf
