@@ -70,7 +70,7 @@ type counter interface {
 
 func usageDays(r store.Reader, account string) Count {
 	days := map[int64]bool{}
-	for _, t := range []*store.Table[model.UsageDay]{store.UsageDays, store.OpenUsage} {
+	for _, t := range []*store.Table[*model.UsageDay]{store.UsageDays, store.OpenUsage} {
 		for d := range t.Prefix(r, "id", account) {
 			days[d.Day.Unix()] = true
 		}
@@ -165,7 +165,7 @@ func (l *losses) addPolicies() {
 	}
 }
 
-func collect[R any](rows iter.Seq[*R], field func(*R) string) (out []string) {
+func collect[R any](rows iter.Seq[R], field func(R) string) (out []string) {
 	for row := range rows {
 		out = append(out, field(row))
 	}

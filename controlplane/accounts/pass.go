@@ -51,7 +51,7 @@ type stepFunc func(*pass) error
 func (f stepFunc) run(p *pass) error { return f(p) }
 
 // finder yields the rows of a table that belong to an account.
-type finder[R any] func(r store.Reader, account string) iter.Seq[*R]
+type finder[R any] func(r store.Reader, account string) iter.Seq[R]
 
 // kind is the step that removes an account's rows from one table.
 type kind[R any] struct {
@@ -59,64 +59,78 @@ type kind[R any] struct {
 	find  finder[R]
 	label string // in the inventory; empty if the rows are not listed
 	// ended tells rows that only record a past resource. The inventory leaves them out.
-	ended func(*R) bool
+	ended func(R) bool
 	// kept tells the rows that a reset keeps.
-	kept func(store.Reader, *model.Account, *R) bool
+	kept func(store.Reader, *model.Account, R) bool
 	// remove replaces the plain deletion of a row.
-	remove func(*pass, *R) error
+	remove func(*pass, R) error
 }
 
 // indexed is the kind of a table with an index whose key is the account.
-func indexed[R any](t *store.Table[R], label string) kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[*R] { return t.By(r, "account", account) })
+//
+//go:noinline
+func indexed[R any](t *store.Table[R], label string) *kind[R] {
+	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.By(r, "account", account) })
 }
 
 // prefixed is the kind of a table whose keys in an index begin with the account's ID, which has a fixed length.
-func prefixed[R any](t *store.Table[R], index, label string) kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[*R] { return t.Prefix(r, index, account) })
+//
+//go:noinline
+func prefixed[R any](t *store.Table[R], index, label string) *kind[R] {
+	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.Prefix(r, index, account) })
 }
 
 // inIAM is the kind of a table whose keys are ARNs of IAM.
-func inIAM[R any](t *store.Table[R], label string) kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[*R] { return t.Prefix(r, "id", arn.IAM(account, "")) })
+//
+//go:noinline
+func inIAM[R any](t *store.Table[R], label string) *kind[R] {
+	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.Prefix(r, "id", arn.IAM(account, "")) })
 }
 
 // scanned is the kind of a small table that has no index by account.
-func scanned[R any](t *store.Table[R], owner func(*R) string) kind[R] {
-	return found(t, "", func(r store.Reader, account string) iter.Seq[*R] {
-		return where(t.List(r), func(row *R) bool { return owner(row) == account })
+//
+//go:noinline
+func scanned[R any](t *store.Table[R], owner func(R) string) *kind[R] {
+	return found(t, "", func(r store.Reader, account string) iter.Seq[R] {
+		return where(t.List(r), func(row R) bool { return owner(row) == account })
 	})
 }
 
-func found[R any](t *store.Table[R], label string, find finder[R]) kind[R] {
-	return kind[R]{table: t, label: label, find: find}
+func found[R any](t *store.Table[R], label string, find finder[R]) *kind[R] {
+	return &kind[R]{table: t, label: label, find: find}
 }
 
-func (k kind[R]) removedBy(remove func(*pass, *R) error) kind[R] {
+//go:noinline
+func (k *kind[R]) removedBy(remove func(*pass, R) error) *kind[R] {
 	k.remove = remove
 	return k
 }
 
-func (k kind[R]) unlistedIf(ended func(*R) bool) kind[R] {
+//go:noinline
+func (k *kind[R]) unlistedIf(ended func(R) bool) *kind[R] {
 	k.ended = ended
 	return k
 }
 
-func (k kind[R]) resetKeeps(kept func(store.Reader, *model.Account, *R) bool) kind[R] {
+//go:noinline
+func (k *kind[R]) resetKeeps(kept func(store.Reader, *model.Account, R) bool) *kind[R] {
 	k.kept = kept
 	return k
 }
 
-func (k kind[R]) resetKeepsAll() kind[R] {
-	return k.resetKeeps(func(store.Reader, *model.Account, *R) bool { return true })
+//go:noinline
+func (k *kind[R]) resetKeepsAll() *kind[R] {
+	return k.resetKeeps(func(store.Reader, *model.Account, R) bool { return true })
 }
 
 // child deletes the rows that belong to the row with a key.
 type child func(p *pass, parent string) error
 
 // after deletes each row's children before the row. They can take many batches.
-func (k kind[R]) after(children ...child) kind[R] {
-	return k.removedBy(func(p *pass, row *R) error {
+//
+//go:noinline
+func (k *kind[R]) after(children ...child) *kind[R] {
+	return k.removedBy(func(p *pass, row R) error {
 		for _, remove := range children {
 			if err := remove(p, k.table.KeyOf(row)); err != nil {
 				return err
@@ -127,14 +141,18 @@ func (k kind[R]) after(children ...child) kind[R] {
 }
 
 // childrenIn deletes the rows that have their parent's key in an index, and first their own children.
+//
+//go:noinline
 func childrenIn[R any](t *store.Table[R], index string, theirs ...child) child {
-	remove := kind[R]{table: t}.after(theirs...).remove
+	remove := (&kind[R]{table: t}).after(theirs...).remove
 	return func(p *pass, parent string) error {
-		return each(t.By(p, index, parent), func(row *R) error { return remove(p, row) })
+		return each(t.By(p, index, parent), func(row R) error { return remove(p, row) })
 	}
 }
 
 // childrenUnder deletes the rows whose key in an index is store.Key(parent, ...).
+//
+//go:noinline
 func childrenUnder[R any](t *store.Table[R], index string) child {
 	return func(p *pass, parent string) error { return dropAll(p, t, t.Prefix(p, index, store.Key(parent, ""))) }
 }
@@ -145,19 +163,24 @@ func sameKeyIn[R any](t *store.Table[R]) child {
 }
 
 // rows yields the rows that the account's removal removes.
-func (k kind[R]) rows(r store.Reader, a *model.Account) iter.Seq[*R] {
-	return where(k.find(r, a.ID), func(row *R) bool { return !a.Removal.Reset || k.kept == nil || !k.kept(r, a, row) })
+//
+//go:noinline
+func (k *kind[R]) rows(r store.Reader, a *model.Account) iter.Seq[R] {
+	return where(k.find(r, a.ID), func(row R) bool { return !a.Removal.Reset || k.kept == nil || !k.kept(r, a, row) })
 }
 
-func (k kind[R]) run(p *pass) error {
+//go:noinline
+func (k *kind[R]) run(p *pass) error {
 	if k.remove == nil {
 		return dropAll(p, k.table, k.rows(p, p.account))
 	}
-	return each(k.rows(p, p.account), func(row *R) error { return k.remove(p, row) })
+	return each(k.rows(p, p.account), func(row R) error { return k.remove(p, row) })
 }
 
 // count returns the kind's line of the inventory.
-func (k kind[R]) count(r store.Reader, a *model.Account) Count {
+//
+//go:noinline
+func (k *kind[R]) count(r store.Reader, a *model.Account) Count {
 	out := Count{Kind: k.label}
 	if k.label == "" {
 		return out
@@ -170,16 +193,17 @@ func (k kind[R]) count(r store.Reader, a *model.Account) Count {
 	return out
 }
 
-func drop[R any](p *pass, t *store.Table[R], row *R) error {
+func drop[R any](p *pass, t *store.Table[R], row R) error {
 	return p.change(func() error { return t.Delete(p.Tx, t.KeyOf(row)) })
 }
 
-func dropAll[R any](p *pass, t *store.Table[R], rows iter.Seq[*R]) error {
-	return each(rows, func(row *R) error { return drop(p, t, row) })
+//go:noinline
+func dropAll[R any](p *pass, t *store.Table[R], rows iter.Seq[R]) error {
+	return each(rows, func(row R) error { return drop(p, t, row) })
 }
 
 // rewrite stores a changed copy of a row. edit must not modify the row's slices or maps in place.
-func rewrite[R any](p *pass, t *store.Table[R], row *R, edit func(*R)) error {
+func rewrite[R any](p *pass, t *store.Table[*R], row *R, edit func(*R)) error {
 	return p.change(func() error {
 		next := *row
 		edit(&next)
@@ -187,11 +211,12 @@ func rewrite[R any](p *pass, t *store.Table[R], row *R, edit func(*R)) error {
 	})
 }
 
-func rewriteAll[R any](p *pass, t *store.Table[R], rows iter.Seq[*R], edit func(*R)) error {
+func rewriteAll[R any](p *pass, t *store.Table[*R], rows iter.Seq[*R], edit func(*R)) error {
 	return each(rows, func(row *R) error { return rewrite(p, t, row, edit) })
 }
 
-func each[R any](rows iter.Seq[*R], do func(*R) error) error {
+//go:noinline
+func each[R any](rows iter.Seq[R], do func(R) error) error {
 	for row := range rows {
 		if err := do(row); err != nil {
 			return err
@@ -200,8 +225,9 @@ func each[R any](rows iter.Seq[*R], do func(*R) error) error {
 	return nil
 }
 
-func where[R any](rows iter.Seq[*R], wanted func(*R) bool) iter.Seq[*R] {
-	return func(yield func(*R) bool) {
+//go:noinline
+func where[R any](rows iter.Seq[R], wanted func(R) bool) iter.Seq[R] {
+	return func(yield func(R) bool) {
 		for row := range rows {
 			if wanted(row) && !yield(row) {
 				return
@@ -211,6 +237,6 @@ func where[R any](rows iter.Seq[*R], wanted func(*R) bool) iter.Seq[*R] {
 }
 
 // deleteNow deletes a few rows that must not be split between batches.
-func deleteNow[R any](tx *store.Tx, t *store.Table[R], rows iter.Seq[*R]) error {
-	return each(rows, func(row *R) error { return t.Delete(tx, t.KeyOf(row)) })
+func deleteNow[R any](tx *store.Tx, t *store.Table[R], rows iter.Seq[R]) error {
+	return each(rows, func(row R) error { return t.Delete(tx, t.KeyOf(row)) })
 }

@@ -15,7 +15,7 @@ import (
 const rootUser = "root"
 
 // identities is the kind of an account's users, groups or roles.
-func identities(sort, label string) kind[model.Identity] {
+func identities(sort, label string) *kind[*model.Identity] {
 	return found(store.Identities, label, func(r store.Reader, account string) iter.Seq[*model.Identity] {
 		return store.Identities.Prefix(r, "name", store.IAMName(account, sort, ""))
 	})

@@ -150,7 +150,7 @@ func (s *Service) update(ctx context.Context, name string, fn func(*store.Tx) er
 }
 
 // edit changes a row if it exists. The change must replace the row's maps and slices, not write into them.
-func edit[R any](tx *store.Tx, t *store.Table[R], id string, change func(*R)) error {
+func edit[R any](tx *store.Tx, t *store.Table[*R], id string, change func(*R)) error {
 	old := t.Get(tx, id)
 	if old == nil {
 		return nil

@@ -151,7 +151,7 @@ var others = []func(store.Write) string{
 	accountOf(store.Hosts, func(*model.Host) string { return everybody }),
 }
 
-func accountOf[R any](t *store.Table[R], account func(*R) string) func(store.Write) string {
+func accountOf[R any](t *store.Table[*R], account func(*R) string) func(store.Write) string {
 	return func(w store.Write) string {
 		if before, after, ok := t.In(w); ok {
 			if row := either(before, after); row != nil {

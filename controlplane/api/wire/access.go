@@ -51,12 +51,11 @@ func (r *Registry[C]) ResourcesOf(service string, of func(c C, action string, in
 }
 
 // Resources says what the requests of one action are about, where the service has no ResourcesOf.
-func Resources[C, In any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], name string, of func(C, *In) []Resource) {
+//
+//go:noinline
+func Resources[C any, In Input](r *Registry[C], name string, of func(C, In) []Resource) {
 	a := r.must(name)
-	a.resources = func(c C, in Input) []Resource { return of(c, (*In)(in.(PIn))) }
+	a.resources = func(c C, in Input) []Resource { return of(c, in.(In)) }
 	if r.about[a.Of.Name] == nil {
 		r.about[a.Of.Name] = func(C, string, Input) []Resource { return nil }
 	}

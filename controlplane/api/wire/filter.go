@@ -29,6 +29,8 @@ type FilterTable[R any] struct {
 // upper and lower case too; in values * and ? stand for any text and any one
 // character, unless a backslash precedes them. A filter without values matches
 // nothing. No filters match all.
+//
+//go:noinline
 func (t FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 	if len(filters) > MaxFilters {
 		return nil, apierr.New("FilterLimitExceeded", "The request has %d filters; the limit is %d.", len(filters), MaxFilters)
@@ -58,6 +60,7 @@ func (t FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 	}, nil
 }
 
+//go:noinline
 func (t FilterTable[R]) condition(name string, p patterns) (func(R) bool, error) {
 	if field := t.Fields[name]; field != nil {
 		return func(row R) bool { return p.matchAny(field(row)) }, nil

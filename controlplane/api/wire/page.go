@@ -62,6 +62,8 @@ func (p Page) After() string { return p.after }
 // and the token of the next page, nil if there is none. The token holds the last row's
 // key, so it stays good when rows come and go: no row that stays is left out or
 // repeated.
+//
+//go:noinline
 func Take[R any](p Page, all iter.Seq[R], key func(R) string, match func(R) bool) (rows []R, next *string) {
 	for row := range all {
 		if p.after != "" && key(row) <= p.after || !match(row) {

@@ -76,6 +76,8 @@ type Registry[C any] struct {
 }
 
 // NewRegistry returns a registry without actions.
+//
+//go:noinline
 func NewRegistry[C any](services ...*Service) *Registry[C] {
 	r := &Registry[C]{
 		services: map[string]*Service{}, signs: map[string][]*Service{}, actions: map[string]*Action[C]{},
@@ -90,6 +92,8 @@ func NewRegistry[C any](services ...*Service) *Registry[C] {
 
 // Add has the registry know a service, of which actions are then registered. It may be there
 // already.
+//
+//go:noinline
 func (r *Registry[C]) Add(s *Service) {
 	if r.services[s.Name] == nil {
 		r.services[s.Name] = s
@@ -97,22 +101,20 @@ func (r *Registry[C]) Add(s *Service) {
 	}
 }
 
-// Handle registers an action. A name that AWS does not have, or one that is taken,
-// is a mistake in the program and panics.
-func Handle[C, In, Out any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], s Spec, handle func(C, *In) (*Out, error)) {
-	HandlePrepared[C, In, Out, PIn](r, s, nil, handle)
+// Handle registers an action. In and Out are pointers to generated structures. It panics if AWS has no action of that name,
+// or if the name is already registered.
+//
+//go:noinline
+func Handle[C any, In Input, Out any](r *Registry[C], s Spec, handle func(C, In) (Out, error)) {
+	HandlePrepared(r, s, nil, handle)
 }
 
 // HandlePrepared registers an action with a part that runs before the transaction:
 // what is slow or random, such as making a key. The handler finds its result in the
 // call's Prepared. It may run although the handler then refuses the request.
-func HandlePrepared[C, In, Out any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], s Spec, prepare func(context.Context, *In) (any, error), handle func(C, *In) (*Out, error)) {
+//
+//go:noinline
+func HandlePrepared[C any, In Input, Out any](r *Registry[C], s Spec, prepare func(context.Context, In) (any, error), handle func(C, In) (Out, error)) {
 	if s.Service == "" {
 		s.Service = EC2.Name
 	}
@@ -123,14 +125,16 @@ func HandlePrepared[C, In, Out any, PIn interface {
 	if r.actions[key(s.Service, s.Name)] != nil {
 		panic(fmt.Sprintf("wire: %s is registered twice", s.Name))
 	}
-	if !of.Writes(new(Out)) {
+
+	input, output := reflect.TypeFor[In]().Elem(), reflect.TypeFor[Out]().Elem()
+	if !of.Writes(reflect.New(output).Interface()) {
 		panic(fmt.Sprintf("wire: the response of %s cannot be written in the protocols of %s", s.Name, s.Service))
 	}
 	a := &Action[C]{
-		Spec: s, Of: of, OutputType: reflect.TypeFor[Out](),
-		newInput: func() Input { return PIn(new(In)) },
+		Spec: s, Of: of, OutputType: output,
+		newInput: func() Input { return reflect.New(input).Interface().(Input) },
 		handle: func(c C, in Input) (Output, error) {
-			out, err := handle(c, (*In)(in.(PIn)))
+			out, err := handle(c, in.(In))
 			if err != nil {
 				return nil, err
 			}
@@ -138,24 +142,25 @@ func HandlePrepared[C, In, Out any, PIn interface {
 		},
 	}
 	if prepare != nil {
-		a.prepare = func(ctx context.Context, in Input) (any, error) { return prepare(ctx, (*In)(in.(PIn))) }
+		a.prepare = func(ctx context.Context, in Input) (any, error) { return prepare(ctx, in.(In)) }
 	}
 	r.actions[key(s.Service, s.Name)] = a
 }
 
 // Check adds to a registered action a check of values that looks at nothing but the
 // request. Here and below a name without its service, as in ssm:PutParameter, is EC2's. It runs before a dry run is answered, as EC2's does.
-func Check[C, In any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], name string, check func(*In) error) {
-	r.must(name).check = func(in Input) error { return check((*In)(in.(PIn))) }
+//
+//go:noinline
+func Check[C any, In Input](r *Registry[C], name string, check func(In) error) {
+	r.must(name).check = func(in Input) error { return check(in.(In)) }
 }
 
 // Replay says how to answer a repeated client token of an action from the id
 // that the first call left in Made, where the answer is to show the present state
 // of things. Other actions get the first answer again, byte for byte.
-func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (*Out, error)) {
+//
+//go:noinline
+func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (Out, error)) {
 	r.must(name).replay = func(c C, made string) (Output, error) {
 		out, err := again(c, made)
 		if err != nil {
@@ -167,21 +172,19 @@ func Replay[C, Out any](r *Registry[C], name string, again func(C, string) (*Out
 
 // TokenScope says within what a client token of an action counts once, such as a zone;
 // empty is the whole region.
-func TokenScope[C, In any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], name string, scope func(C, *In) string) {
-	r.must(name).scope = func(c C, in Input) string { return scope(c, (*In)(in.(PIn))) }
+//
+//go:noinline
+func TokenScope[C any, In Input](r *Registry[C], name string, scope func(C, In) string) {
+	r.must(name).scope = func(c C, in Input) string { return scope(c, in.(In)) }
 }
 
 // DryRun adds to a registered action what a dry run looks at besides the values of the
 // request. try must change nothing. Dry runs of other actions do not look at what a request
 // names: clients send made-up ids to them.
-func DryRun[C, In any, PIn interface {
-	*In
-	Input
-}](r *Registry[C], name string, try func(C, *In) error) {
-	r.must(name).try = func(c C, in Input) error { return try(c, (*In)(in.(PIn))) }
+//
+//go:noinline
+func DryRun[C any, In Input](r *Registry[C], name string, try func(C, In) error) {
+	r.must(name).try = func(c C, in Input) error { return try(c, in.(In)) }
 }
 
 // Sensitive hides the values of one member of a registered action in the audit trail.
@@ -189,6 +192,7 @@ func (r *Registry[C]) Sensitive(s *Service, action, member string) {
 	r.must(key(s.Name, action)).Sensitive = member
 }
 
+//go:noinline
 func (r *Registry[C]) must(name string) *Action[C] {
 	if !strings.Contains(name, ":") {
 		name = key(EC2.Name, name)
@@ -220,6 +224,8 @@ func (r *Registry[C]) Route(of []*Service, m *http.Request, body []byte) (*Servi
 }
 
 // Services yields the services in the order of their names.
+//
+//go:noinline
 func (r *Registry[C]) Services() iter.Seq[*Service] {
 	return func(yield func(*Service) bool) {
 		for _, name := range slices.Sorted(maps.Keys(r.services)) {
@@ -231,6 +237,8 @@ func (r *Registry[C]) Services() iter.Seq[*Service] {
 }
 
 // Actions yields the registered actions in the order of service and name.
+//
+//go:noinline
 func (r *Registry[C]) Actions() iter.Seq[*Action[C]] {
 	return func(yield func(*Action[C]) bool) {
 		for _, k := range slices.Sorted(maps.Keys(r.actions)) {
@@ -291,6 +299,8 @@ func (a *Action[C]) HasToken() bool { _, has := a.newInput().Idempotency(); retu
 
 // Awaits has a registered action answer only when something has come about that its change began:
 // arrived is called again and again with the id that the call left in Made, for as long as clients wait.
+//
+//go:noinline
 func Awaits[C any](r *Registry[C], name string, arrived func(C, string) bool) {
 	r.must(name).awaits = arrived
 }

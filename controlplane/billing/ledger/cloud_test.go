@@ -125,7 +125,7 @@ func (c *cloud) want(words string, quantity, cost float64) {
 	}
 }
 
-func count[R any](c *cloud, table *store.Table[R]) (n int) {
+func count[R any](c *cloud, table *store.Table[*R]) (n int) {
 	for range table.List(c.DB.Stale()) {
 		n++
 	}

@@ -103,7 +103,7 @@ func Cost(r store.Reader, account string, from, to, now time.Time) (sum float64)
 }
 
 // daysOf yields an account's rows of a table from a day on.
-func daysOf(r store.Reader, table *store.Table[model.UsageDay], account string, from time.Time) iter.Seq[*model.UsageDay] {
+func daysOf(r store.Reader, table *store.Table[*model.UsageDay], account string, from time.Time) iter.Seq[*model.UsageDay] {
 	return func(yield func(*model.UsageDay) bool) {
 		for d := range table.From(r, store.UsageKey(account, from)) {
 			if d.Account != account || !yield(d) {

@@ -79,6 +79,6 @@ func merged(row, more *model.UsageDay) *model.UsageDay {
 }
 
 // addTo adds usage to its row in a table.
-func addTo(tx *store.Tx, table *store.Table[model.UsageDay], d *model.UsageDay) error {
+func addTo(tx *store.Tx, table *store.Table[*model.UsageDay], d *model.UsageDay) error {
 	return table.Put(tx, merged(table.Get(tx, store.UsageKey(d.Account, d.Day)), d))
 }

@@ -116,7 +116,7 @@ func resourcesOf(r store.Reader, account string) []resource {
 		charged(r, store.CapacityReservations.By(r, "account", account)))
 }
 
-func charged[R any](r store.Reader, rows iter.Seq[*R]) (out []resource) {
+func charged[R any](r store.Reader, rows iter.Seq[R]) (out []resource) {
 	for row := range rows {
 		if res := resourceOf(r, row); res.amount > 0 {
 			out = append(out, res)

@@ -127,7 +127,7 @@ func (s *sheet) sorted() (out []*model.UsageDay) {
 }
 
 // save adds the collected days to a table.
-func (s *sheet) save(tx *store.Tx, table *store.Table[model.UsageDay]) error {
+func (s *sheet) save(tx *store.Tx, table *store.Table[*model.UsageDay]) error {
 	for _, d := range s.sorted() {
 		if err := addTo(tx, table, d); err != nil {
 			return err

@@ -95,7 +95,7 @@ func always(due func(store.Reader, string) time.Time) func(store.Reader, string,
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
 }
 
-func keysOf[R any](t *store.Table[R], id func(*R) string) func(store.View) iter.Seq[string] {
+func keysOf[R any](t *store.Table[R], id func(R) string) func(store.View) iter.Seq[string] {
 	return func(v store.View) iter.Seq[string] {
 		return func(yield func(string) bool) {
 			for row := range t.List(v) {

@@ -166,7 +166,7 @@ func anyWrite(t *rapid.T, tx *store.Tx) error {
 }
 
 // write writes a row, unless another has a unique key of its.
-func write[R any](tx *store.Tx, table *store.Table[R], gone bool, id string, row *R) error {
+func write[R any](tx *store.Tx, table *store.Table[*R], gone bool, id string, row *R) error {
 	if gone {
 		return table.Delete(tx, id)
 	}

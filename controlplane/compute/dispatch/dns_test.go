@@ -14,7 +14,7 @@ import (
 )
 
 // change writes a changed copy of a row.
-func change[T any](tx *store.Tx, table *store.Table[T], id string, f func(*T)) error {
+func change[T any](tx *store.Tx, table *store.Table[*T], id string, f func(*T)) error {
 	row := *table.Get(tx, id)
 	f(&row)
 	return table.Put(tx, &row)

@@ -39,7 +39,7 @@ func sources(x store.Write) iter.Seq2[string, source] {
 			each(store.Volumes, x, func(v *model.Volume) bool {
 				return !slices.ContainsFunc(v.Hosts(), func(h string) bool { return !yield(h, source{ofVolume, v.ID}) })
 			}) &&
-			!slices.ContainsFunc(lifecycle.BoxTables, func(t *store.Table[model.NATGateway]) bool {
+			!slices.ContainsFunc(lifecycle.BoxTables, func(t *store.Table[*model.NATGateway]) bool {
 				return !each(t, x, func(g *model.NATGateway) bool { return yield(g.Host, source{ofNAT, g.ID}) })
 			}) &&
 			each(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{ofStray, s.ID}) }) &&
@@ -67,7 +67,7 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 
 // each calls fn with a write's row as it was and as it is, if it was to this table, until fn
 // returns false.
-func each[R any](t *store.Table[R], x store.Write, fn func(*R) bool) bool {
+func each[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
 	return !ok || (was == nil || fn(was)) && (is == nil || fn(is))
 }

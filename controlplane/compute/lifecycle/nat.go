@@ -13,7 +13,7 @@ import (
 
 // Boxes is the table of a NAT gateway, an instance connect endpoint or a node of a load balancer or VPC endpoint: all are work
 // that one host does behind an interface of theirs, and live alike.
-func Boxes(id string) *store.Table[model.NATGateway] {
+func Boxes(id string) *store.Table[*model.NATGateway] {
 	if ids.Valid(ids.ConnectEndpoint, id) {
 		return store.ConnectEndpoints
 	}
@@ -30,7 +30,7 @@ func Boxes(id string) *store.Table[model.NATGateway] {
 }
 
 // BoxTables are all tables that Boxes returns.
-var BoxTables = []*store.Table[model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes, store.EndpointNodes, store.ClientVPNNodes}
+var BoxTables = []*store.Table[*model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes, store.EndpointNodes, store.ClientVPNNodes}
 
 // BoxOf returns the row of BoxTables that has an interface, or nil.
 func BoxOf(r store.Reader, eni string) *model.NATGateway {

@@ -28,7 +28,7 @@ type network struct {
 	t *testing.T
 }
 
-func put[R any](n network, table *store.Table[R], row R) {
+func put[R any](n network, table *store.Table[*R], row R) {
 	n.t.Helper()
 	if err := table.Put(n.Tx, &row); err != nil {
 		n.t.Fatal(err)
@@ -37,7 +37,7 @@ func put[R any](n network, table *store.Table[R], row R) {
 
 type change func(network)
 
-func edit[R any](table *store.Table[R], id string, edit func(*R)) change {
+func edit[R any](table *store.Table[*R], id string, edit func(*R)) change {
 	return func(n network) {
 		row := *table.Get(n, id)
 		edit(&row)
@@ -45,7 +45,7 @@ func edit[R any](table *store.Table[R], id string, edit func(*R)) change {
 	}
 }
 
-func remove[R any](table *store.Table[R], id string) change {
+func remove[R any](table *store.Table[*R], id string) change {
 	return func(n network) {
 		if err := table.Delete(n.Tx, id); err != nil {
 			n.t.Fatal(err)

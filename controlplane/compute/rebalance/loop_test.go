@@ -40,7 +40,7 @@ func (c *cloud) update(fn func(tx *store.Tx) error) {
 	}
 }
 
-func edit[R any](c *cloud, table *store.Table[R], id string, change func(*R)) {
+func edit[R any](c *cloud, table *store.Table[*R], id string, change func(*R)) {
 	c.update(func(tx *store.Tx) error {
 		row := *table.Get(tx, id)
 		change(&row)

@@ -385,7 +385,7 @@ func named(format string, n int, ids []string) url.Values {
 	return form
 }
 
-func idsOf[R any](t *store.Table[R], v store.View, id func(*R) string) (out []string) {
+func idsOf[R any](t *store.Table[*R], v store.View, id func(*R) string) (out []string) {
 	for r := range t.List(v) {
 		out = append(out, id(r))
 	}

@@ -180,7 +180,7 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 	return first
 }
 
-func rowsOf[R any](r store.Reader, t *store.Table[R], account string) iter.Seq[*R] {
+func rowsOf[R any](r store.Reader, t *store.Table[*R], account string) iter.Seq[*R] {
 	if account == "" {
 		return t.List(r)
 	}

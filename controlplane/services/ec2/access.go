@@ -229,9 +229,9 @@ func typeOf(res wire.Resource) string {
 }
 
 // ownRow returns a row of the caller's account and region, or nil.
-func ownRow[T any, P resource.OwnedRow[T]](r *accessOf, t *store.Table[T], id string) *T {
-	if row, ok := resource.OwnedByID[T, P](t)(r.Call, id); ok {
-		return (*T)(row)
+func ownRow[P resource.OwnedRow](r *accessOf, t *store.Table[P], id string) (none P) {
+	if row, ok := resource.OwnedByID(t)(r.Call, id); ok {
+		return row
 	}
-	return nil
+	return none
 }

@@ -171,9 +171,9 @@ var describers = map[string]describer{
 }
 
 // ofOwn returns the describer of a type that only its owner can see.
-func ofOwn[T any, P resource.OwnedRow[T]](t *store.Table[T], describe func(*accessOf, *T, conditionKeys)) describer {
+func ofOwn[P resource.OwnedRow](t *store.Table[P], describe func(*accessOf, P, conditionKeys)) describer {
 	return func(r *accessOf, id string, k conditionKeys) {
-		if row := ownRow[T, P](r, t, id); row != nil {
+		if row, ok := resource.OwnedByID(t)(r.Call, id); ok {
 			describe(r, row, k)
 		}
 	}

@@ -63,7 +63,7 @@ func (a *API) checkSpotLaunch(c *action.Call, in gen.RunInstancesRequest) error 
 
 // fleetFindings lists the active fleets that launch as the account's root, and those that may no longer launch.
 func (a *API) fleetFindings(ctx context.Context, tx *store.Tx) (out []kit.Finding) {
-	for _, table := range []*store.Table[model.Fleet]{store.Fleets, store.SpotFleets} {
+	for _, table := range []*store.Table[*model.Fleet]{store.Fleets, store.SpotFleets} {
 		for f := range table.List(tx) {
 			if !f.Deleted.IsZero() || *requestOf(f).Type != "maintain" {
 				continue

@@ -26,7 +26,7 @@ func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
 }
 
 // binListing lists the caller's things that are in the recycle bin.
-func binListing[R any](listed string, kind resource.IDKind, t *store.Table[R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
+func binListing[R any](listed string, kind resource.IDKind, t *store.Table[*R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
 	own := func(c *action.Call, r *R) bool {
 		return r != nil && bin(r).Holds() && owned(r).OwnedBy(c.Account, c.Region)
 	}

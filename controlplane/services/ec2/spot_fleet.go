@@ -31,7 +31,7 @@ func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
 
 func isSpotFleet(id string) bool { return strings.HasPrefix(id, ids.SpotFleet+"-") }
 
-func fleetTable(id string) *store.Table[model.Fleet] {
+func fleetTable(id string) *store.Table[*model.Fleet] {
 	if isSpotFleet(id) {
 		return store.SpotFleets
 	}

@@ -25,7 +25,7 @@ var smallQuotas = map[string]int{
 }
 
 // rowIDs are the ids of a table's rows that are the account's.
-func rowIDs[R any](c *cloud, t *store.Table[R], id func(*R) string) (out []string) {
+func rowIDs[R any](c *cloud, t *store.Table[*R], id func(*R) string) (out []string) {
 	for row := range t.By(c.db.Stale(), "account", me) {
 		out = append(out, id(row))
 	}

@@ -47,7 +47,7 @@ type taggable interface {
 	Get(c *action.Call, id string) (model.Tags, error)
 }
 
-func taggableOf[R any](table *store.Table[R], find func(*action.Call, string) (*R, error), tags func(*R) *model.Tags) taggable {
+func taggableOf[R any](table *store.Table[*R], find func(*action.Call, string) (*R, error), tags func(*R) *model.Tags) taggable {
 	return kit.Taggable[R]{Rule: tagRule, Table: table, Find: find, Tags: tags}
 }
 

@@ -8,7 +8,7 @@ import (
 
 // editor changes one kind of row.
 type editor[R any] struct {
-	table *store.Table[R]
+	table *store.Table[*R]
 	// find returns the caller's row with a name or ARN, or IAM's error.
 	find func(c *action.Call, reference string) (*R, error)
 	// tags returns the id and the tags of a row. It is nil if the rows have no tags.

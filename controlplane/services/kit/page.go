@@ -37,6 +37,8 @@ type Listing[R any] struct {
 }
 
 // Page returns the rows that a request's size and token ask for, and the next token, which is nil on the last page.
+//
+//go:noinline
 func Page[R any](c *action.Call, p Pager, size *int64, token *string, l Listing[R]) (rows []R, next *string, err error) {
 	n := ptr.Or(size, cmp.Or(p.Default, p.Max))
 	if p.Clamp {

@@ -107,7 +107,7 @@ func TagList[T any](tags model.Tags, tag func(key, value *string) T) []T {
 // Taggable implements the tag actions for one kind of row.
 type Taggable[R any] struct {
 	Rule  TagRule
-	Table *store.Table[R]
+	Table *store.Table[*R]
 	// Find returns the caller's row that a request names, usually by its ARN, or the service's error.
 	Find func(c *action.Call, reference string) (*R, error)
 	Tags func(*R) *model.Tags

@@ -23,12 +23,12 @@ type row struct {
 	N              int64
 }
 
-func table(name string, idx ...store.Index[row]) *store.Table[row] {
+func table(name string, idx ...store.Index[*row]) *store.Table[*row] {
 	return store.Define("test_"+name, func(r *row) string { return r.ID }, idx...)
 }
 
-func field(name string, unique bool, f func(*row) string) store.Index[row] {
-	return store.Index[row]{Name: name, Unique: unique, Keys: func(r *row) []string {
+func field(name string, unique bool, f func(*row) string) store.Index[*row] {
+	return store.Index[*row]{Name: name, Unique: unique, Keys: func(r *row) []string {
 		if k := f(r); k != "" {
 			return []string{k}
 		}
@@ -48,7 +48,7 @@ var (
 )
 
 // add is a read, a change and a write.
-func add(tx *store.Tx, t *store.Table[row], id string, n int64) int64 {
+func add(tx *store.Tx, t *store.Table[*row], id string, n int64) int64 {
 	r := row{ID: id}
 	if old := t.Get(tx, id); old != nil {
 		r = *old

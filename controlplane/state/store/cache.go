@@ -33,13 +33,6 @@ type cached struct {
 	row     any
 }
 
-// Uncached keeps a table's rows out of the cache, which limits the number of its rows but not their size. It is for large rows
-// that are read in bulk.
-func (t *Table[R]) Uncached() *Table[R] {
-	t.uncached = true
-	return t
-}
-
 var cacheSeed = maphash.MakeSeed()
 
 // decode returns the row of an encoding. A row that was asked for by its key takes the place

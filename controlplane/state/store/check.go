@@ -22,7 +22,7 @@ func (v View) CheckIndexes() error {
 // checkIndex finds every row under all its keys, and no entry besides.
 func (t *table) checkIndex(v View, x *index) error {
 	want, entries := 0, v.tree(x.slot)
-	for row := range t.list(v, "") {
+	for row := range t.list(v) {
 		id := t.key(row)
 		for _, k := range x.keys(row) {
 			want++

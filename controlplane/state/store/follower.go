@@ -46,17 +46,6 @@ type Write struct {
 	before, after any
 }
 
-// In returns a write's row as it was and as it is, either nil where there is none, and whether
-// the write was to this table.
-func (t *Table[R]) In(w Write) (before, after *R, ok bool) {
-	if w.t != t.table {
-		return nil, nil, false
-	}
-	before, _ = w.before.(*R)
-	after, _ = w.after.(*R)
-	return before, after, true
-}
-
 // Mark stands for something that can be read and written: a row, all rows with a key in an
 // index, or a whole table or index. Two things may have one mark, rarely: who goes by marks looks
 // once too often then, never too seldom.

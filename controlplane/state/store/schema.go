@@ -17,16 +17,33 @@ import (
 // all servers know more. See schemas.go.
 const Schema = 12
 
-// Table holds rows of one type under their key, in the order of their keys. Rows are
-// pointers to structs that nobody changes once they are in a table.
-type Table[R any] struct{ *table }
-
 // Index finds rows by other keys than their own. A row without keys is not in the
 // index. Unique makes Put refuse a key that another row has.
 type Index[R any] struct {
 	Name   string
 	Unique bool
-	Keys   func(*R) []string
+	Keys   func(R) []string
+}
+
+// by is an index of one key a row, which need not be unique. An empty key is none.
+//
+//go:noinline
+func by[R any](name string, key func(R) string) Index[R] {
+	return Index[R]{Name: name, Keys: func(r R) []string {
+		if k := key(r); k != "" {
+			return []string{k}
+		}
+		return nil
+	}}
+}
+
+// unique is an index of one key a row, which no two rows share. An empty key is none.
+//
+//go:noinline
+func unique[R any](name string, key func(R) string) Index[R] {
+	x := by(name, key)
+	x.Unique = true
+	return x
 }
 
 // table is a Table without its type.
@@ -34,7 +51,8 @@ type table struct {
 	name     string
 	key      func(row any) string
 	new      func() any
-	since    int // the schema that it came with
+	clone    func(row any) any // a shallow copy
+	since    int               // the schema that it came with
 	indexes  []index
 	slot     int    // of its tree in a db, of rows by their keys
 	codec    *codec // of its rows
@@ -65,14 +83,37 @@ var schema struct {
 // Define adds a table to the program's schema. It is called when packages are
 // initialised; a second table of a name, a malformed index name or a call after the
 // first replica was made is a mistake in the program and panics.
-func Define[R any](name string, key func(*R) string, indexes ...Index[R]) *Table[R] {
-	t := &table{name: name, since: 1, new: func() any { return new(R) }, key: func(row any) string { return key(row.(*R)) }}
-	for _, x := range indexes {
-		if x.Name == "" || x.Name == primary || strings.HasSuffix(x.Name, "_prefix") {
-			panic(fmt.Sprintf("store: table %s: %q cannot be the name of an index", name, x.Name))
-		}
-		t.indexes = append(t.indexes, index{name: x.Name, unique: x.Unique, keys: func(row any) []string { return distinct(x.Keys(row.(*R))) }})
+//
+//go:noinline
+func Define[T any](name string, key func(*T) string, indexes ...Index[*T]) *Table[*T] {
+	t := &table{
+		name: name, since: 1,
+		new:   func() any { return new(T) },
+		clone: func(row any) any { return new(*row.(*T)) },
+		key:   func(row any) string { return key(row.(*T)) },
 	}
+	t.register(untypedIndexes(indexes))
+	return &Table[*T]{t}
+}
+
+//go:noinline
+func untypedIndexes[R any](indexes []Index[R]) (out []index) {
+	for _, x := range indexes {
+		out = append(out, index{name: x.Name, unique: x.Unique, keys: func(row any) []string { return distinct(x.Keys(row.(R))) }})
+	}
+	return out
+}
+
+// register adds the table to the schema.
+func (t *table) register(indexes []index) {
+	name := t.name
+	for _, x := range indexes {
+		if x.name == "" || x.name == primary || strings.HasSuffix(x.name, "_prefix") {
+			panic(fmt.Sprintf("store: table %s: %q cannot be the name of an index", name, x.name))
+		}
+	}
+	t.indexes = indexes
+
 	schema.Lock()
 	defer schema.Unlock()
 	if schema.trees != 0 || schema.tables[name] != nil {
@@ -82,7 +123,6 @@ func Define[R any](name string, key func(*R) string, indexes ...Index[R]) *Table
 		schema.tables = map[string]*table{}
 	}
 	schema.tables[name] = t
-	return &Table[R]{t}
 }
 
 // distinct drops repeated keys: a row is once in an index under a key.

@@ -120,7 +120,7 @@ func (t *table) recode(rows tree.Tree, schema int) (tree.Tree, error) {
 // reindex makes indexes of the rows.
 func (t *table) reindex(d *db, indexes []*index) error {
 	entries := make([][]string, len(indexes))
-	for row := range t.list(View{db: d}, "") {
+	for row := range t.list(View{db: d}) {
 		for i, x := range indexes {
 			for _, k := range x.keys(row) {
 				entries[i] = append(entries[i], entryKey(k, t.key(row)))

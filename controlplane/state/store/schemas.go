@@ -28,12 +28,6 @@ func since(f reflect.StructField) int {
 	return n
 }
 
-// Since says with which schema the table came, if that was not the first.
-func (t *Table[R]) Since(schema int) *Table[R] {
-	t.since = schema
-	return t
-}
-
 // Schema returns the schema in force.
 func (v View) Schema() int { return v.schema }
 
@@ -53,14 +47,14 @@ func (tx *Tx) Raise(schema int) error {
 }
 
 // asOf returns a row without what came after a schema.
-func (t *Table[R]) asOf(schema int, row *R) (*R, error) {
+func (t *table) asOf(schema int, row any) (any, error) {
 	if schema >= Schema {
 		return row, nil
 	}
 	if t.since > schema {
 		return nil, fmt.Errorf("put into %s: %w", t.name, ErrUpgrading)
 	}
-	c := codecOf(reflect.TypeFor[R](), schema)
+	c := codecOf(reflect.TypeOf(row).Elem(), schema)
 	if c.shape == t.codec.shape {
 		return row, nil
 	}
@@ -68,9 +62,5 @@ func (t *Table[R]) asOf(schema int, row *R) (*R, error) {
 	if err != nil {
 		return nil, fmt.Errorf("store: row of table %s: %w", t.name, err)
 	}
-	old, err := t.decodeRow(Schema, string(encoded))
-	if err != nil {
-		return nil, err
-	}
-	return old.(*R), nil
+	return t.decodeRow(Schema, string(encoded))
 }

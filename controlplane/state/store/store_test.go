@@ -26,7 +26,7 @@ type row struct {
 
 var (
 	things = Define("test_things", func(r *row) string { return r.ID }, unique("name", func(r *row) string { return r.Name }),
-		by("host", func(r *row) string { return r.Host }), Index[row]{Name: "tag", Keys: func(r *row) []string { return r.List }})
+		by("host", func(r *row) string { return r.Host }), Index[*row]{Name: "tag", Keys: func(r *row) []string { return r.List }})
 	unhappy = Define("test_unhappy", func(r *struct {
 		ID string
 		C  chan int

@@ -82,7 +82,7 @@ var (
 	// Alarms are by account, region and name, and have an index "owner" by Key(account, region); their history is by account, region and time, and
 	// has an index "alarm" by the key of the alarm.
 	Alarms = Define("alarms", func(r *model.Alarm) string { return r.ID }, by("owner", func(r *model.Alarm) string { return Key(r.Account, r.Region) }),
-		Index[model.Alarm]{Name: "child", Keys: func(r *model.Alarm) []string { return r.Children }}).Since(4)
+		Index[*model.Alarm]{Name: "child", Keys: func(r *model.Alarm) []string { return r.Children }}).Since(4)
 	AlarmHistory = Define("alarm_history", func(r *model.AlarmHistory) string { return r.ID }, by("alarm", func(r *model.AlarmHistory) string { return Key(r.Account, r.Region, r.Alarm) })).Since(4)
 
 	// LogGroups have a unique index "name" by Key(account, region, name), LogStreams by Key(group's ID, name).
@@ -94,8 +94,8 @@ var (
 	// Identities, ManagedPolicies and InstanceProfiles have a unique index "name"; see IAMName.
 	Identities = Define("identities", func(r *model.Identity) string { return r.ID },
 		unique("name", func(r *model.Identity) string { return IAMName(r.Account, r.Kind, r.Name) }),
-		Index[model.Identity]{Name: "policy", Keys: func(r *model.Identity) []string { return r.Attached }},
-		Index[model.Identity]{Name: "group", Keys: func(r *model.Identity) []string { return r.Groups }},
+		Index[*model.Identity]{Name: "policy", Keys: func(r *model.Identity) []string { return r.Attached }},
+		Index[*model.Identity]{Name: "group", Keys: func(r *model.Identity) []string { return r.Groups }},
 		by("boundary", func(r *model.Identity) string { return r.Boundary })).Since(2)
 	ManagedPolicies = Define("managed_policies", func(r *model.ManagedPolicy) string { return r.ID },
 		unique("name", func(r *model.ManagedPolicy) string { return IAMName(r.Account, "policy", r.Name) })).Since(2)
@@ -174,14 +174,14 @@ var (
 	CapacityReservations = Define("capacity_reservations", func(r *model.CapacityReservation) string { return r.ID },
 		by("account", func(r *model.CapacityReservation) string { return r.Account }),
 		by("state", func(r *model.CapacityReservation) string { return r.State }),
-		Index[model.CapacityReservation]{Name: "slot", Keys: func(r *model.CapacityReservation) []string { return slices.Sorted(maps.Keys(r.Slots)) }})
+		Index[*model.CapacityReservation]{Name: "slot", Keys: func(r *model.CapacityReservation) []string { return slices.Sorted(maps.Keys(r.Slots)) }})
 
 	// Strays have indexes "address", by subnet and private address, and "public".
 	Strays = Define("strays", func(r *model.Stray) string { return r.ID },
 		by("host", func(r *model.Stray) string { return r.Host }),
 		by("instance", func(r *model.Stray) string { return r.Instance }),
-		Index[model.Stray]{Name: "address", Keys: func(r *model.Stray) []string { return r.Addresses }},
-		Index[model.Stray]{Name: "public", Keys: func(r *model.Stray) (out []string) {
+		Index[*model.Stray]{Name: "address", Keys: func(r *model.Stray) []string { return r.Addresses }},
+		Index[*model.Stray]{Name: "public", Keys: func(r *model.Stray) (out []string) {
 			for _, a := range r.Public {
 				out = append(out, a.String())
 			}
@@ -245,7 +245,7 @@ var (
 	Volumes = Define("volumes", func(r *model.Volume) string { return r.ID },
 		by("account", func(r *model.Volume) string { return r.Account }),
 		by("instance", func(r *model.Volume) string { return r.Instance }),
-		Index[model.Volume]{Name: "host", Keys: (*model.Volume).Hosts},
+		Index[*model.Volume]{Name: "host", Keys: (*model.Volume).Hosts},
 		by("loading", func(r *model.Volume) string {
 			if !r.Loading {
 				return ""
@@ -254,7 +254,7 @@ var (
 		}),
 		by("binned", func(r *model.Volume) string { return binned(r.Bin) }),
 		by("restore", func(r *model.Volume) string { return string(r.Restore) }),
-		Index[model.Volume]{Name: "gib", Keys: volumeSizes})
+		Index[*model.Volume]{Name: "gib", Keys: volumeSizes})
 	// Snapshots have an index "busy" by the hosts that make or remove them, "owner" by Key(account, region), and
 	// "shared" by the accounts that may use them besides their own.
 	Snapshots = Define("snapshots", func(r *model.Snapshot) string { return r.ID },
@@ -265,8 +265,8 @@ var (
 		by("source", func(r *model.Snapshot) string { return r.Source }),
 		by("owner", func(r *model.Snapshot) string { return Key(r.Account, r.Region) }),
 		by("binned", func(r *model.Snapshot) string { return binned(r.Bin) }),
-		Index[model.Snapshot]{Name: "shared", Keys: (*model.Snapshot).SharedWith},
-		Index[model.Snapshot]{Name: "gib", Keys: snapshotSizes},
+		Index[*model.Snapshot]{Name: "shared", Keys: (*model.Snapshot).SharedWith},
+		Index[*model.Snapshot]{Name: "gib", Keys: snapshotSizes},
 		by("open", func(r *model.Snapshot) string {
 			if !r.Open() {
 				return ""
@@ -283,7 +283,7 @@ var (
 	// ImageTasks have an index "snapshot" by the snapshots that active ones import, and "busy" by the hosts that export.
 	ImageTasks = Define("image_tasks", func(r *model.ImageTask) string { return r.ID },
 		by("account", func(r *model.ImageTask) string { return r.Account }),
-		Index[model.ImageTask]{Name: "snapshot", Keys: func(r *model.ImageTask) (out []string) {
+		Index[*model.ImageTask]{Name: "snapshot", Keys: func(r *model.ImageTask) (out []string) {
 			for _, d := range r.Disks {
 				if r.State == model.TaskActive {
 					out = append(out, d.Snapshot)
@@ -328,7 +328,7 @@ var (
 
 	// DefaultNetworks are by Key(account, region).
 	DefaultNetworks  = Define("default_networks", func(r *model.DefaultNetwork) string { return r.ID })
-	VPCs             = Define("vpcs", func(r *model.VPC) string { return r.ID }, by("account", func(r *model.VPC) string { return r.Account }), Index[model.VPC]{Name: "ipv6", Unique: true, Keys: vpcIPv6Blocks})
+	VPCs             = Define("vpcs", func(r *model.VPC) string { return r.ID }, by("account", func(r *model.VPC) string { return r.Account }), Index[*model.VPC]{Name: "ipv6", Unique: true, Keys: vpcIPv6Blocks})
 	Subnets          = Define("subnets", func(r *model.Subnet) string { return r.ID }, by("account", func(r *model.Subnet) string { return r.Account }), by("vpc", func(r *model.Subnet) string { return r.VPC }), unique("vni", subnetVNI))
 	RouteTables      = Define("route_tables", func(r *model.RouteTable) string { return r.ID }, by("account", func(r *model.RouteTable) string { return r.Account }), by("vpc", func(r *model.RouteTable) string { return r.VPC }))
 	InternetGateways = Define("internet_gateways", func(r *model.InternetGateway) string { return r.ID }, by("account", func(r *model.InternetGateway) string { return r.Account }), by("vpc", func(r *model.InternetGateway) string { return r.VPC }))
@@ -373,11 +373,11 @@ var (
 	Listeners = Define("listeners", func(r *model.Listener) string { return r.ID },
 		by("trust_store", func(r *model.Listener) string { return r.Mutual.TrustStore }),
 		by("balancer", func(r *model.Listener) string { return r.Balancer }),
-		Index[model.Listener]{Name: "group", Keys: func(r *model.Listener) []string { return model.GroupsOf(r.Actions) }},
-		Index[model.Listener]{Name: "certificate", Keys: func(r *model.Listener) []string { return r.Certificates }}).Since(4)
+		Index[*model.Listener]{Name: "group", Keys: func(r *model.Listener) []string { return model.GroupsOf(r.Actions) }},
+		Index[*model.Listener]{Name: "certificate", Keys: func(r *model.Listener) []string { return r.Certificates }}).Since(4)
 	ListenerRules = Define("listener_rules", func(r *model.ListenerRule) string { return r.ID },
 		by("listener", func(r *model.ListenerRule) string { return r.Listener }),
-		Index[model.ListenerRule]{Name: "group", Keys: func(r *model.ListenerRule) []string { return model.GroupsOf(r.Actions) }}).Since(4)
+		Index[*model.ListenerRule]{Name: "group", Keys: func(r *model.ListenerRule) []string { return model.GroupsOf(r.Actions) }}).Since(4)
 	TargetGroups = Define("target_groups", func(r *model.TargetGroup) string { return r.ID },
 		by("account", func(r *model.TargetGroup) string { return r.Account }),
 		by("vpc", func(r *model.TargetGroup) string { return r.VPC }),
@@ -392,8 +392,8 @@ var (
 		by("subnet", func(r *model.CIDRReservation) string { return r.Subnet })).Since(3)
 	// Peerings are by each "vpc" and by each "account" of theirs.
 	Peerings = Define("peerings", func(r *model.Peering) string { return r.ID },
-		Index[model.Peering]{Name: "account", Keys: func(r *model.Peering) []string { return []string{r.Requester.Account, r.Accepter.Account} }},
-		Index[model.Peering]{Name: "vpc", Keys: func(r *model.Peering) []string { return []string{r.Requester.VPC, r.Accepter.VPC} }})
+		Index[*model.Peering]{Name: "account", Keys: func(r *model.Peering) []string { return []string{r.Requester.Account, r.Accepter.Account} }},
+		Index[*model.Peering]{Name: "vpc", Keys: func(r *model.Peering) []string { return []string{r.Requester.VPC, r.Accepter.VPC} }})
 	PrefixLists = Define("prefix_lists", func(r *model.PrefixList) string { return r.ID },
 		by("account", func(r *model.PrefixList) string { return r.Account }))
 	// LaunchTemplates have a unique index "name" by Key(account, region, name).
@@ -433,11 +433,11 @@ var (
 		by("vpc", func(r *model.Interface) string { return r.VPC }),
 		by("subnet", func(r *model.Interface) string { return r.Subnet }),
 		by("instance", func(r *model.Interface) string { return r.Instance }),
-		Index[model.Interface]{Name: "group", Keys: func(r *model.Interface) []string { return r.Groups }},
-		Index[model.Interface]{Name: "address", Unique: true, Keys: interfaceAddresses},
-		Index[model.Interface]{Name: "public", Unique: true, Keys: interfacePublics},
-		Index[model.Interface]{Name: "ipv6", Unique: true, Keys: interfaceIPv6},
-		Index[model.Interface]{Name: "ipv6_lan_id", Unique: true, Keys: interfaceLANIDs},
+		Index[*model.Interface]{Name: "group", Keys: func(r *model.Interface) []string { return r.Groups }},
+		Index[*model.Interface]{Name: "address", Unique: true, Keys: interfaceAddresses},
+		Index[*model.Interface]{Name: "public", Unique: true, Keys: interfacePublics},
+		Index[*model.Interface]{Name: "ipv6", Unique: true, Keys: interfaceIPv6},
+		Index[*model.Interface]{Name: "ipv6_lan_id", Unique: true, Keys: interfaceLANIDs},
 		unique("mac", func(r *model.Interface) string { return Key(r.VPC, r.MAC) }))
 )
 
@@ -461,23 +461,6 @@ func binned(b model.Bin) string {
 		return InBin
 	}
 	return ""
-}
-
-// by is an index of one key a row, which need not be unique. An empty key is none.
-func by[R any](name string, key func(*R) string) Index[R] {
-	return Index[R]{Name: name, Keys: func(r *R) []string {
-		if k := key(r); k != "" {
-			return []string{k}
-		}
-		return nil
-	}}
-}
-
-// unique is an index of one key a row, which no two rows share. An empty key is none.
-func unique[R any](name string, key func(*R) string) Index[R] {
-	x := by(name, key)
-	x.Unique = true
-	return x
 }
 
 func subnetVNI(r *model.Subnet) string {

@@ -8,8 +8,8 @@ var (
 		by("account", func(r *model.ClientVPNEndpoint) string { return r.Account }),
 		by("vpc", func(r *model.ClientVPNEndpoint) string { return r.VPC }),
 		unique("public", func(r *model.ClientVPNEndpoint) string { return r.Address.String() }),
-		Index[model.ClientVPNEndpoint]{Name: "group", Keys: func(r *model.ClientVPNEndpoint) []string { return r.Groups }},
-		Index[model.ClientVPNEndpoint]{Name: "certificate", Keys: func(r *model.ClientVPNEndpoint) []string {
+		Index[*model.ClientVPNEndpoint]{Name: "group", Keys: func(r *model.ClientVPNEndpoint) []string { return r.Groups }},
+		Index[*model.ClientVPNEndpoint]{Name: "certificate", Keys: func(r *model.ClientVPNEndpoint) []string {
 			return []string{r.ServerCertificate, r.ClientAuthority}
 		}}).Since(11)
 	// ClientVPNNodes are the target networks of Client VPN endpoints, by association ID.

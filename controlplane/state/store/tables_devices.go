@@ -31,8 +31,8 @@ func PoolKey(p model.DevicePool) string {
 // byFreeDevices is an index like "pack" or "spread" that lists a host once for each pool in which it has free devices.
 // A placement therefore never visits a host that lacks the class. The figures are rounded, so that most boots do not move
 // their host in these indexes.
-func byFreeDevices(name string, figure func(*model.Room) int) Index[model.HostUsage] {
-	return Index[model.HostUsage]{Name: name, Keys: func(r *model.HostUsage) (keys []string) {
+func byFreeDevices(name string, figure func(*model.Room) int) Index[*model.HostUsage] {
+	return Index[*model.HostUsage]{Name: name, Keys: func(r *model.HostUsage) (keys []string) {
 		if len(r.Devices) == 0 {
 			return nil
 		}

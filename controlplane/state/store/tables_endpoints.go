@@ -11,7 +11,7 @@ var (
 	// VPCEndpointServices are the services of PrivateLink, by the ARN of each "balancer".
 	VPCEndpointServices = Define("vpc_endpoint_services", func(r *model.VPCEndpointService) string { return r.ID },
 		by("account", func(r *model.VPCEndpointService) string { return r.Account }),
-		Index[model.VPCEndpointService]{Name: "balancer", Unique: true, Keys: func(r *model.VPCEndpointService) []string { return r.Balancers }},
+		Index[*model.VPCEndpointService]{Name: "balancer", Unique: true, Keys: func(r *model.VPCEndpointService) []string { return r.Balancers }},
 	).Since(11)
 	// EndpointNodes accept the connections of interface endpoints, one in each of their subnets.
 	EndpointNodes = Define("endpoint_nodes", func(r *model.NATGateway) string { return r.ID },

@@ -36,7 +36,7 @@ var (
 	// StepOutputs have an index "block" with one Key(account, Due(created), number) for each block, so that Count returns
 	// the space that an account uses.
 	StepOutputs = Define("step_outputs", func(r *model.StepOutput) string { return r.ID },
-		Index[model.StepOutput]{Name: "block", Keys: func(r *model.StepOutput) (keys []string) {
+		Index[*model.StepOutput]{Name: "block", Keys: func(r *model.StepOutput) (keys []string) {
 			for n := range int(r.Blocks) {
 				keys = append(keys, Key(r.Account, Due(r.Created), strconv.Itoa(n)))
 			}

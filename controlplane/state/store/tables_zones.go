@@ -19,8 +19,8 @@ var (
 		}),
 		by("name", func(r *model.HostedZone) string { return Key(r.Account, model.ReversedName(r.Name), r.ID) }),
 		unique("reference", func(r *model.HostedZone) string { return Key(r.Account, r.CallerReference) }),
-		Index[model.HostedZone]{Name: "vpc", Keys: func(r *model.HostedZone) []string { return zoneVPCIDs(r.VPCs) }},
-		Index[model.HostedZone]{Name: "authorized", Keys: func(r *model.HostedZone) []string { return zoneVPCIDs(r.Authorized) }}).Since(11)
+		Index[*model.HostedZone]{Name: "vpc", Keys: func(r *model.HostedZone) []string { return zoneVPCIDs(r.VPCs) }},
+		Index[*model.HostedZone]{Name: "authorized", Keys: func(r *model.HostedZone) []string { return zoneVPCIDs(r.Authorized) }}).Since(11)
 
 	// RecordSets have an index "name" by Key(zone, name), and "alias" by the name that an alias leads to.
 	RecordSets = Define("record_sets", func(r *model.RecordSet) string { return r.ID },
@@ -41,7 +41,7 @@ var (
 	DNSHealthChecks = Define("dns_health_checks", func(r *model.DNSHealthCheck) string { return r.ID },
 		by("account", func(r *model.DNSHealthCheck) string { return r.Account }),
 		unique("reference", func(r *model.DNSHealthCheck) string { return Key(r.Account, r.CallerReference) }),
-		Index[model.DNSHealthCheck]{Name: "child", Keys: func(r *model.DNSHealthCheck) []string { return r.Children }}).Since(11)
+		Index[*model.DNSHealthCheck]{Name: "child", Keys: func(r *model.DNSHealthCheck) []string { return r.Children }}).Since(11)
 )
 
 func zoneVPCIDs(vpcs []model.ZoneVPC) (ids []string) {

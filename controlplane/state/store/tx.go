@@ -210,10 +210,8 @@ func (tx *Tx) effects() []change {
 	return kept
 }
 
-// Put writes a row, new or instead of the one with its key. It returns an ExistsError if
-// another row has one of its unique keys. The row is the table's now: what it points to
-// must not be changed any more.
-func (t *Table[R]) Put(tx *Tx, row *R) error {
+// put implements Table.Put.
+func (tx *Tx) put(t *table, row any) error {
 	if tx.readOnly {
 		return fmt.Errorf("put into %s: %w", t.name, ErrReadOnly)
 	}
@@ -225,7 +223,7 @@ func (t *Table[R]) Put(tx *Tx, row *R) error {
 	if id == "" {
 		return fmt.Errorf("put into %s: the row has no key", t.name)
 	}
-	k := rowKey{t.table, id}
+	k := rowKey{t, id}
 	for i := range t.indexes {
 		x := &t.indexes[i]
 		keys := x.keys(row) // of all indexes before anything is written: one may panic
@@ -235,8 +233,7 @@ func (t *Table[R]) Put(tx *Tx, row *R) error {
 			}
 		}
 	}
-	mine := *row // the caller may go on with its own
-	return tx.set(k, tx.work.get(k), &mine)
+	return tx.set(k, tx.work.get(k), t.clone(row)) // the caller may reuse its row
 }
 
 // set writes and remembers that.
@@ -262,12 +259,12 @@ func (tx *Tx) set(k rowKey, before, after any) error {
 	return nil
 }
 
-// Delete removes the row with a key, if there is one.
-func (t *Table[R]) Delete(tx *Tx, id string) error {
+// delete implements Table.Delete.
+func (tx *Tx) delete(t *table, id string) error {
 	if tx.readOnly {
 		return fmt.Errorf("delete from %s: %w", t.name, ErrReadOnly)
 	}
-	k := rowKey{t.table, id}
+	k := rowKey{t, id}
 	before := tx.work.get(k)
 	if before == nil {
 		return nil

@@ -54,7 +54,7 @@ func QuotaUsage() map[string]resource.Usage {
 }
 
 // perVPC counts the rows that meet a condition in the VPC that has the most of them.
-func perVPC[T any](t *store.Table[T], when func(*T) bool) resource.Usage {
+func perVPC[P any](t *store.Table[P], when func(P) bool) resource.Usage {
 	return resource.Highest(store.VPCs, func(r store.Reader, v *model.VPC) int { return resource.Count(t.By(r, "vpc", v.ID), when) })
 }
 

@@ -94,7 +94,7 @@ func (cl *Cloud) CheckQuota(c *action.Call, q quota.Quota, have, more int) error
 
 // CheckRegionQuota returns the quota's error if the region has no room for one more resource of a type. Counting the
 // account's resources in all regions is cheap, so it only counts those in the region if that count reaches the limit.
-func CheckRegionQuota[T any, P OwnedRow[T]](c *action.Call, cl *Cloud, q quota.Quota, of Type[T, P]) error {
+func CheckRegionQuota[P OwnedRow](c *action.Call, cl *Cloud, q quota.Quota, of *Type[P]) error {
 	if err := cl.CheckQuota(c, q, of.Table.Count(c, "account", c.Account), 1); err == nil || len(cl.Regions) < 2 {
 		return err
 	}

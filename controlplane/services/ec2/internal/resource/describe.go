@@ -28,6 +28,8 @@ type Listing[R any] struct {
 }
 
 // Page returns the rows that a request selects, and the token of the next page. Each id in the request must exist.
+//
+//go:noinline
 func (l *Listing[R]) Page(c *action.Call, ids []string, filters []*gen.Filter, size *int64, token *string) (rows []R, next *string, err error) {
 	match, err := l.Filters.Compile(filters)
 	if err != nil {
@@ -54,6 +56,8 @@ func (l *Listing[R]) Page(c *action.Call, ids []string, filters []*gen.Filter, s
 }
 
 // ByIDs returns the rows with the given ids, without duplicates and sorted by id.
+//
+//go:noinline
 func (l *Listing[R]) ByIDs(c *action.Call, wanted []string) ([]R, error) {
 	if err := l.Kind.Check(wanted...); err != nil {
 		return nil, err
@@ -75,6 +79,8 @@ func (l *Listing[R]) ByIDs(c *action.Call, wanted []string) ([]R, error) {
 }
 
 // One returns the row with the given id, or EC2's error.
+//
+//go:noinline
 func (l *Listing[R]) One(c *action.Call, id string) (row R, err error) {
 	rows, err := l.ByIDs(c, []string{id})
 	if err != nil {
@@ -84,17 +90,23 @@ func (l *Listing[R]) One(c *action.Call, id string) (row R, err error) {
 }
 
 // Where returns a listing that skips the rows that do not meet a condition, unless a request names them by id.
-func (l Listing[R]) Where(keep func(R) bool) *Listing[R] {
+//
+//go:noinline
+func (l *Listing[R]) Where(keep func(R) bool) *Listing[R] {
+	l = new(*l)
 	rows, from := l.Rows, l.From
 	l.Rows = func(c *action.Call) iter.Seq[R] { return Where(rows(c), keep) }
 	if from != nil {
 		l.From = func(c *action.Call, id string) iter.Seq[R] { return Where(from(c, id), keep) }
 	}
-	return &l
+	return l
 }
 
 // Only is like Where, but the other rows do not exist for a request that names them either.
-func (l Listing[R]) Only(keep func(R) bool) *Listing[R] {
+//
+//go:noinline
+func (l *Listing[R]) Only(keep func(R) bool) *Listing[R] {
+	l = new(*l)
 	get := l.Get
 	l.Get = func(c *action.Call, id string) (R, bool) {
 		row, ok := get(c, id)
@@ -104,18 +116,26 @@ func (l Listing[R]) Only(keep func(R) bool) *Listing[R] {
 }
 
 // WithoutTagFilters returns a listing that refuses the tag filters.
-func (l Listing[R]) WithoutTagFilters() *Listing[R] {
+//
+//go:noinline
+func (l *Listing[R]) WithoutTagFilters() *Listing[R] {
+	l = new(*l)
 	l.Filters.Tags = nil
-	return &l
+	return l
 }
 
 // IgnoringMissing returns a listing in which an id that does not exist is not an error.
-func (l Listing[R]) IgnoringMissing() *Listing[R] {
+//
+//go:noinline
+func (l *Listing[R]) IgnoringMissing() *Listing[R] {
+	l = new(*l)
 	l.ignoreMissing = true
-	return &l
+	return l
 }
 
 // Where yields the rows that meet a condition.
+//
+//go:noinline
 func Where[R any](rows iter.Seq[R], keep func(R) bool) iter.Seq[R] {
 	return func(yield func(R) bool) {
 		rows(func(row R) bool { return !keep(row) || yield(row) })
@@ -123,6 +143,8 @@ func Where[R any](rows iter.Seq[R], keep func(R) bool) iter.Seq[R] {
 }
 
 // MapSeq yields converted rows.
+//
+//go:noinline
 func MapSeq[R, T any](rows iter.Seq[R], convert func(R) T) iter.Seq[T] {
 	return func(yield func(T) bool) {
 		rows(func(row R) bool { return yield(convert(row)) })
@@ -130,22 +152,25 @@ func MapSeq[R, T any](rows iter.Seq[R], convert func(R) T) iter.Seq[T] {
 }
 
 // OwnedRow is a pointer to a row that belongs to an account and a region.
-type OwnedRow[T any] interface {
-	*T
+type OwnedRow interface {
 	OwnedBy(account, region string) bool
 }
 
 // OwnedRows returns a function that lists the caller's rows of a table.
-func OwnedRows[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call) iter.Seq[P] {
-	return func(c *action.Call) iter.Seq[P] { return OwnedRowsFrom[T, P](t)(c, "") }
+//
+//go:noinline
+func OwnedRows[P OwnedRow](t *store.Table[P]) func(*action.Call) iter.Seq[P] {
+	return func(c *action.Call) iter.Seq[P] { return OwnedRowsFrom(t)(c, "") }
 }
 
 // OwnedRowsFrom is like OwnedRows, but starts at an id. Use it for tables that can be large.
-func OwnedRowsFrom[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call, string) iter.Seq[P] {
+//
+//go:noinline
+func OwnedRowsFrom[P OwnedRow](t *store.Table[P]) func(*action.Call, string) iter.Seq[P] {
 	return func(c *action.Call, id string) iter.Seq[P] {
 		return func(yield func(P) bool) {
 			for row := range t.ByFrom(c, "account", c.Account, id) {
-				if p := P(row); p.OwnedBy(c.Account, c.Region) && !yield(p) {
+				if row.OwnedBy(c.Account, c.Region) && !yield(row) {
 					return
 				}
 			}
@@ -154,10 +179,13 @@ func OwnedRowsFrom[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call, s
 }
 
 // OwnedByID returns a function that finds one of the caller's rows by its id.
-func OwnedByID[T any, P OwnedRow[T]](t *store.Table[T]) func(*action.Call, string) (P, bool) {
+//
+//go:noinline
+func OwnedByID[P OwnedRow](t *store.Table[P]) func(*action.Call, string) (P, bool) {
 	return func(c *action.Call, id string) (P, bool) {
-		p := P(t.Get(c, id))
-		return p, p != nil && p.OwnedBy(c.Account, c.Region)
+		var none P
+		row := t.Get(c, id)
+		return row, any(row) != any(none) && row.OwnedBy(c.Account, c.Region)
 	}
 }
 
@@ -171,12 +199,16 @@ type RowWithReader[P any] struct {
 func NoValue[R any](R) []string { return nil }
 
 // ConstantValue returns a filter field that has the same value for all rows.
+//
+//go:noinline
 func ConstantValue[R any](v string) func(R) []string {
 	one := []string{v}
 	return func(R) []string { return one }
 }
 
 // When returns a filter field that only has values for the rows that meet a condition.
+//
+//go:noinline
 func When[R any](has func(R) bool, field func(R) []string) func(R) []string {
 	return func(row R) []string {
 		if !has(row) {
@@ -187,6 +219,8 @@ func When[R any](has func(R) bool, field func(R) []string) func(R) []string {
 }
 
 // Each returns a filter field with the values of all parts of a row, such as the entries of a network ACL.
+//
+//go:noinline
 func Each[R, E any](parts func(R) []E, field func(E) []string) func(R) []string {
 	return func(row R) (out []string) {
 		for _, part := range parts(row) {

@@ -107,13 +107,13 @@ func (k IDKind) NotFound(wanted ...string) error {
 }
 
 // Require returns the caller's row with the given id, or EC2's error.
-func Require[T any, P OwnedRow[T]](c *action.Call, k IDKind, t *store.Table[T], id string) (P, error) {
+func Require[P OwnedRow](c *action.Call, k IDKind, t *store.Table[P], id string) (none P, _ error) {
 	if err := k.Check(id); err != nil {
-		return nil, err
+		return none, err
 	}
-	p, ok := OwnedByID[T, P](t)(c, id)
+	p, ok := OwnedByID(t)(c, id)
 	if !ok {
-		return nil, k.NotFound(id)
+		return none, k.NotFound(id)
 	}
 	return p, nil
 }

@@ -3,6 +3,7 @@ package resource
 import (
 	"iter"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"unicode"
@@ -28,14 +29,16 @@ type Taggable struct {
 
 // Taggable returns the functions that read and write the type's tags. It skips rows with the id of another type,
 // because the three types of image tasks share a table.
-func (r Type[T, P]) Taggable() Taggable {
+//
+//go:noinline
+func (r *Type[P]) Taggable() Taggable {
 	return Taggable{
 		Kind:         r.Kind,
 		ResourceType: r.Name,
 		Table:        r.Table,
 		All: func(c *action.Call) iter.Seq2[string, model.Tags] {
 			return func(yield func(string, model.Tags) bool) {
-				for row := range OwnedRows[T, P](r.Table)(c) {
+				for row := range OwnedRows(r.Table)(c) {
 					if id := r.ID(row); strings.HasPrefix(id, r.Kind.Prefix) && !yield(id, *r.tagsOf(row)) {
 						return
 					}
@@ -43,18 +46,26 @@ func (r Type[T, P]) Taggable() Taggable {
 			}
 		},
 		Get: func(c *action.Call, id string) (model.Tags, bool) {
-			row, ok := OwnedByID[T, P](r.Table)(c, id)
+			row, ok := OwnedByID(r.Table)(c, id)
 			if !ok {
 				return nil, false
 			}
 			return *r.tagsOf(row), true
 		},
 		Put: func(c *action.Call, id string, tags model.Tags) error {
-			row := *r.Table.Get(c, id)
-			*r.tagsOf(&row) = tags
-			return r.Table.Put(c.Tx, &row)
+			row := shallowCopy(r.Table.Get(c, id)).(P)
+			*r.tagsOf(row) = tags
+			return r.Table.Put(c.Tx, row)
 		},
 	}
+}
+
+// shallowCopy returns a pointer to a copy of the struct that row points to.
+func shallowCopy(row any) any {
+	from := reflect.ValueOf(row).Elem()
+	to := reflect.New(from.Type())
+	to.Elem().Set(from)
+	return to.Interface()
 }
 
 // CheckNotReserved returns an error for a tag key that begins with "aws:".

@@ -52,58 +52,71 @@ var (
 )
 
 // Type describes a resource type that users name by id. It has everything that lookups, listings and tags need.
-type Type[T any, P OwnedRow[T]] struct {
+type Type[P OwnedRow] struct {
 	Name  string // in ARNs and tag specifications
 	Kind  IDKind
-	Table *store.Table[T]
+	Table *store.Table[P]
 
-	id, tags int // the indexes of these fields in T
+	id, tags int // the indexes of these fields in the row
 }
 
 // NewType describes a type whose rows have the fields ID and Tags. It panics if a field is missing.
-func NewType[T any, P OwnedRow[T]](name string, kind IDKind, table *store.Table[T]) Type[T, P] {
-	id, _ := reflect.TypeFor[T]().FieldByName("ID")
-	tags, _ := reflect.TypeFor[T]().FieldByName("Tags")
-	return Type[T, P]{Name: name, Kind: kind, Table: table, id: id.Index[0], tags: tags.Index[0]}
+//
+//go:noinline
+func NewType[P OwnedRow](name string, kind IDKind, table *store.Table[P]) *Type[P] {
+	id, _ := reflect.TypeFor[P]().Elem().FieldByName("ID")
+	tags, _ := reflect.TypeFor[P]().Elem().FieldByName("Tags")
+	return &Type[P]{Name: name, Kind: kind, Table: table, id: id.Index[0], tags: tags.Index[0]}
 }
 
 // ID returns the id of a row.
-func (r Type[T, P]) ID(row P) string { return reflect.ValueOf(row).Elem().Field(r.id).String() }
+//
+//go:noinline
+func (r *Type[P]) ID(row P) string { return reflect.ValueOf(row).Elem().Field(r.id).String() }
 
-func (r Type[T, P]) tagsOf(row P) *model.Tags {
+//go:noinline
+func (r *Type[P]) tagsOf(row P) *model.Tags {
 	return reflect.ValueOf(row).Elem().Field(r.tags).Addr().Interface().(*model.Tags)
 }
 
 // Require returns the caller's row with the given id, or EC2's error.
-func (r Type[T, P]) Require(c *action.Call, id string) (P, error) {
-	return Require[T, P](c, r.Kind, r.Table, id)
+//
+//go:noinline
+func (r *Type[P]) Require(c *action.Call, id string) (P, error) {
+	return Require(c, r.Kind, r.Table, id)
 }
 
 // Count returns the number of the caller's rows in the region.
-func (r Type[T, P]) Count(c *action.Call) int { return Count(OwnedRows[T, P](r.Table)(c), nil) }
+//
+//go:noinline
+func (r *Type[P]) Count(c *action.Call) int { return Count(OwnedRows(r.Table)(c), nil) }
 
 // Fields has the values of a row by filter name.
 type Fields[R any] = map[string]func(R) []string
 
 // Listing returns the listing of the caller's rows for a Describe action. It also has the tag filters.
-func (r Type[T, P]) Listing(action string, limits wire.PageLimits, fields Fields[P]) *Listing[P] {
+//
+//go:noinline
+func (r *Type[P]) Listing(action string, limits wire.PageLimits, fields Fields[P]) *Listing[P] {
 	return &Listing[P]{
 		Action: action, Kind: r.Kind, ID: r.ID, Limits: limits,
-		Rows: OwnedRows[T, P](r.Table), From: OwnedRowsFrom[T, P](r.Table), Get: OwnedByID[T, P](r.Table),
+		Rows: OwnedRows(r.Table), From: OwnedRowsFrom(r.Table), Get: OwnedByID(r.Table),
 		Filters: wire.FilterTable[P]{Fields: fields, Tags: func(row P) map[string]string { return *r.tagsOf(row) }},
 	}
 }
 
 // ListingWithReader is like Listing, for filters that read other tables.
-func (r Type[T, P]) ListingWithReader(name string, limits wire.PageLimits, fields Fields[RowWithReader[P]]) *Listing[RowWithReader[P]] {
+//
+//go:noinline
+func (r *Type[P]) ListingWithReader(name string, limits wire.PageLimits, fields Fields[RowWithReader[P]]) *Listing[RowWithReader[P]] {
 	type row = RowWithReader[P]
 	return &Listing[row]{
 		Action: name, Kind: r.Kind, ID: func(x row) string { return r.ID(x.Row) }, Limits: limits,
 		Rows: func(c *action.Call) iter.Seq[row] {
-			return MapSeq(OwnedRows[T, P](r.Table)(c), func(p P) row { return row{p, c} })
+			return MapSeq(OwnedRows(r.Table)(c), func(p P) row { return row{p, c} })
 		},
 		Get: func(c *action.Call, id string) (row, bool) {
-			p, ok := OwnedByID[T, P](r.Table)(c, id)
+			p, ok := OwnedByID(r.Table)(c, id)
 			return row{p, c}, ok
 		},
 		Filters: wire.FilterTable[row]{Fields: fields, Tags: func(x row) map[string]string { return *r.tagsOf(x.Row) }},

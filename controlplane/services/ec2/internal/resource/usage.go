@@ -11,10 +11,12 @@ import (
 type Usage func(r store.Reader, owner model.Owned) int
 
 // rowsOf lists an owner's rows of a table.
-func rowsOf[T any, P OwnedRow[T]](r store.Reader, t *store.Table[T], owner model.Owned) iter.Seq[*T] {
-	return func(yield func(*T) bool) {
+//
+//go:noinline
+func rowsOf[P OwnedRow](r store.Reader, t *store.Table[P], owner model.Owned) iter.Seq[P] {
+	return func(yield func(P) bool) {
 		for row := range t.By(r, "account", owner.Account) {
-			if P(row).OwnedBy(owner.Account, owner.Region) && !yield(row) {
+			if row.OwnedBy(owner.Account, owner.Region) && !yield(row) {
 				return
 			}
 		}
@@ -22,14 +24,18 @@ func rowsOf[T any, P OwnedRow[T]](r store.Reader, t *store.Table[T], owner model
 }
 
 // Total is the usage of a quota for a whole region: the number of rows that meet a condition, or of all if it is nil.
-func Total[T any, P OwnedRow[T]](t *store.Table[T], when func(*T) bool) Usage {
-	return func(r store.Reader, owner model.Owned) int { return Count(rowsOf[T, P](r, t, owner), when) }
+//
+//go:noinline
+func Total[P OwnedRow](t *store.Table[P], when func(P) bool) Usage {
+	return func(r store.Reader, owner model.Owned) int { return Count(rowsOf(r, t, owner), when) }
 }
 
 // Highest is the usage of a quota that applies to each row separately: that of the row that is closest to the limit.
-func Highest[T any, P OwnedRow[T]](t *store.Table[T], used func(store.Reader, *T) int) Usage {
+//
+//go:noinline
+func Highest[P OwnedRow](t *store.Table[P], used func(store.Reader, P) int) Usage {
 	return func(r store.Reader, owner model.Owned) (n int) {
-		for row := range rowsOf[T, P](r, t, owner) {
+		for row := range rowsOf(r, t, owner) {
 			n = max(n, used(r, row))
 		}
 		return n
@@ -37,10 +43,12 @@ func Highest[T any, P OwnedRow[T]](t *store.Table[T], used func(store.Reader, *T
 }
 
 // LargestGroup is the usage of a quota that applies to the rows with the same key. Rows with an empty key do not count.
-func LargestGroup[T any, P OwnedRow[T]](t *store.Table[T], key func(store.Reader, *T) string) Usage {
+//
+//go:noinline
+func LargestGroup[P OwnedRow](t *store.Table[P], key func(store.Reader, P) string) Usage {
 	return func(r store.Reader, owner model.Owned) (n int) {
 		sizes := map[string]int{}
-		for row := range rowsOf[T, P](r, t, owner) {
+		for row := range rowsOf(r, t, owner) {
 			if k := key(r, row); k != "" {
 				sizes[k]++
 				n = max(n, sizes[k])

@@ -1,0 +1,144 @@
+package store
+
+import "iter"
+
+// Table holds rows of one type in the order of their keys. R is a pointer to a struct. A row that was read from a table
+// must not be changed: copy it, change the copy and Put that.
+//
+// Table is only a typed surface over table. Go compiles its methods again in every package that mentions a table, so keep
+// them few and short, and keep them from being inlined. See "Compile time" in DESIGN.md.
+type Table[R any] struct{ table *table }
+
+// Since records the schema that added the table, if that was not the first.
+//
+//go:noinline
+func (t *Table[R]) Since(schema int) *Table[R] {
+	t.table.since = schema
+	return t
+}
+
+// Uncached keeps a table's rows out of the cache, which limits the number of its rows but not their size. It is for large rows
+// that are read in bulk.
+//
+//go:noinline
+func (t *Table[R]) Uncached() *Table[R] {
+	t.table.uncached = true
+	return t
+}
+
+// Name returns the table's name, as Tables lists it.
+func (t *Table[R]) Name() string { return t.table.name }
+
+// KeyOf returns the key under which the table stores a row.
+//
+//go:noinline
+func (t *Table[R]) KeyOf(row R) string { return t.table.key(row) }
+
+// Get returns the row with a key, or nil.
+//
+//go:noinline
+func (t *Table[R]) Get(r Reader, id string) R {
+	row, _ := r.get(rowKey{t.table, id}).(R)
+	return row
+}
+
+// First returns the first row with a key in an index, or nil.
+//
+//go:noinline
+func (t *Table[R]) First(r Reader, index, key string) R {
+	row, _ := t.table.first(r, index, key).(R)
+	return row
+}
+
+// Has reports whether a row has a key in an index.
+//
+//go:noinline
+func (t *Table[R]) Has(r Reader, index, key string) bool { return t.table.firstID(r, index, key) != "" }
+
+// Count returns how many keys in an index begin with a prefix. That is the number of rows, unless a row has two such keys.
+// Its cost does not depend on the result.
+//
+//go:noinline
+func (t *Table[R]) Count(r Reader, index, prefix string) int { return t.table.count(r, index, prefix) }
+
+// List yields all rows in the order of their keys. A transaction may write during any iteration, which continues with the
+// rows as they were at its start.
+//
+//go:noinline
+func (t *Table[R]) List(r Reader) iter.Seq[R] { return t.From(r, "") }
+
+// From yields the rows from a key on, in the order of their keys.
+//
+//go:noinline
+func (t *Table[R]) From(r Reader, id string) iter.Seq[R] {
+	return typed[R](r, span{table: t.table, from: id})
+}
+
+// By yields the rows with a key in an index, in the order of their own keys.
+//
+//go:noinline
+func (t *Table[R]) By(r Reader, index, key string) iter.Seq[R] { return t.ByFrom(r, index, key, "") }
+
+// ByFrom is like By, but starts at a row's own key.
+//
+//go:noinline
+func (t *Table[R]) ByFrom(r Reader, index, key, id string) iter.Seq[R] {
+	return typed[R](r, t.table.keySpan(index, key, id))
+}
+
+// Range yields the rows whose keys in an index begin with prefix and are not less than from, in the order of those keys.
+// It is for indexes with one key for each row.
+//
+//go:noinline
+func (t *Table[R]) Range(r Reader, index, prefix, from string) iter.Seq[R] {
+	return typed[R](r, t.table.rangeSpan(index, prefix, from))
+}
+
+// Prefix yields the rows whose keys in an index begin with prefix, in the order of those keys. The index "id" has the rows'
+// own keys.
+//
+//go:noinline
+func (t *Table[R]) Prefix(r Reader, index, prefix string) iter.Seq[R] {
+	return typed[R](r, t.table.prefixSpan(index, prefix))
+}
+
+// Put adds a row, or replaces the row with the same key. It returns an ExistsError if another row has one of its unique
+// keys. It stores a shallow copy, so the row's maps, slices and pointers must not be changed afterwards.
+//
+//go:noinline
+func (t *Table[R]) Put(tx *Tx, row R) error { return tx.put(t.table, row) }
+
+// Delete removes the row with a key, if it exists.
+//
+//go:noinline
+func (t *Table[R]) Delete(tx *Tx, id string) error { return tx.delete(t.table, id) }
+
+// Same reports whether the table is unchanged between two versions. It reads no rows.
+//
+//go:noinline
+func (t *Table[R]) Same(a, b View) bool { return a.tree(t.table.slot) == b.tree(t.table.slot) }
+
+// Edition identifies the table's current rows. Keeping it retains those rows, but no other table's.
+//
+//go:noinline
+func (t *Table[R]) Edition(r Reader) Edition { return Edition{r.frozen(t.table.slot)} }
+
+// In reports whether a write was to this table, and returns the row before and after it. A row that does not exist is nil.
+//
+//go:noinline
+func (t *Table[R]) In(w Write) (before, after R, ok bool) {
+	if ok = w.t == t.table; ok {
+		before, _ = w.before.(R)
+		after, _ = w.after.(R)
+	}
+	return before, after, ok
+}
+
+// typed yields the rows of a span with their type.
+//
+//go:noinline
+func typed[R any](r Reader, s span) iter.Seq[R] {
+	return func(yield func(R) bool) {
+		s.each(r, func(row any) bool { return yield(row.(R)) })
+	}
+}
