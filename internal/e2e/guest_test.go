@@ -359,7 +359,7 @@ func TestDownLeavesNothing(t *testing.T) {
 	testkit.NeedRoot(t)
 	before := ours(HostObjects(t))
 	t.Run("a life", func(t *testing.T) {
-		m := real(t, "dwn")
+		m := Start(t, Options{Prefix: "dwn", DefaultPool: true, Flags: []string{"--accel", guestimg.Accel(t)}})
 		id := m.Run("--image-id", m.ImportTiny(), "--instance-type", "t3.nano")
 		m.WaitConsole(id, "MICA-TINY: ready", patience)
 		if got := ours(HostObjects(t)); len(got) == len(before) {
