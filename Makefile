@@ -3,17 +3,21 @@
 GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 PACKAGES    ?= ./...
-# Packages tested at once. The cluster tests mostly wait, so three keep two cores busy; more only slow emulated guests down.
+# Packages or long tests that run at once. Many tests wait, so three keep two cores busy; more only slow emulated guests down.
 TEST_P      ?= 3
 TEST_FLAGS  ?=
-TESTRUN      = $(GO) run ./internal/testrun -p $(TEST_P) -flags "$(TEST_FLAGS)"
+TESTRUN      = $(GO) run ./internal/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$(TEST_FLAGS)"
 VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 
 export CGO_ENABLED = 0
+# Every go command gets the same flags, so all share one build cache, also between clones. The linker would drop DWARF anyway.
+export GOFLAGS := $(sort $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false)
+# Go's tools take less CPU time if they collect garbage less often. The tests do not get this setting.
+TOOL = env GOGC=400 GOMEMLIMIT=1500MiB $(GO)
 
 .DEFAULT_GOAL := help
-.PHONY: help build check test test-long test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
+.PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -22,13 +26,13 @@ build: bin/mica ## build the static binary, bin/mica
 
 .PHONY: bin/mica
 bin/mica:
-	$(GO) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
+	deploy/timed.sh build $(TOOL) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
 
 check: node ## run gofmt, go vet and staticcheck; check the import rules and the console's types and bundle
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi
-	$(GO) vet $(PACKAGES)
-	$(GO) run $(STATICCHECK) $(PACKAGES)
-	$(GO) test ./internal/archtest
+	deploy/timed.sh vet $(TOOL) vet $(PACKAGES)
+	deploy/timed.sh staticcheck $(GO) run $(STATICCHECK) $(PACKAGES)
+	$(GO) test -count=1 ./internal/archtest
 	cd controlplane/console && $(GO) run ./generate -check
 
 node:
@@ -53,11 +57,14 @@ test-ready:
 test: test-ready ## (root) run all tests except the long ones, with real guests
 	$(TESTRUN) test $(PACKAGES)
 
-test-long: $(if $(GROUP),test-ready) ## (root) run long tests: GROUP="lab storage" or GROUP=all; without GROUP, list the groups
-	$(TESTRUN) long $(GROUP)
+test-long: $(if $(GROUP)$(TESTS)$(MINUTES),test-ready) ## (root) run the long tests that have waited longest: MINUTES=n, GROUP="lab storage", GROUP=all or TESTS=NAME
+	set -f; $(TESTRUN) long $(GROUP) $(TESTS)
+
+test-status: ## show each long test's last result and commit on this machine
+	@set -f; $(TESTRUN) status $(GROUP) $(TESTS)
 
 test-ci: test-ready
-	$(TESTRUN) $(if $(CI_DEADLINE),-deadline $(CI_DEADLINE)) ci
+	$(TESTRUN) ci
 
 test-short: ## run the tests that need neither root nor guests
 	$(GO) test -short $(TEST_FLAGS) $(PACKAGES)
@@ -68,7 +75,6 @@ bench: guests build ## (root) run the benchmarks against their baselines, and pr
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
 SEEDS   ?= 1000
-MINUTES ?= 60
 # Real guests: RUNS times a host is cut off, and agents are restarted under GUESTS guests.
 RUNS    ?= 100
 GUESTS  ?= 20
@@ -77,7 +83,7 @@ soak-host: guests node
 	deploy/install-packages.sh $(basename $(notdir $(wildcard deploy/packages/long-*.txt)))
 
 soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUTES, RUNS host failures, GUESTS guests
-	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(MINUTES) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/nemesis
+	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/nemesis
 	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/clustertest
 	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/state/consensus
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/services/iam/policy
@@ -96,8 +102,8 @@ fuzz: ## run each fuzz test of PACKAGES for FUZZ_TIME; make test runs only their
 		done; \
 	done
 
-mutants: ## inject known bugs one at a time, and check that the fault tests find each
-	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutants -v ./internal/nemesis
+mutants: ## inject known bugs one at a time, and check that the tests find each
+	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutantsOf -v ./internal/mutanttest
 
 soak-all: soak-host build ## (root) repeat the tests with the race detector until one fails
 	@n=0; while CGO_ENABLED=1 $(GO) test -race -count=1 -p $(TEST_P) -timeout 0 $(TEST_FLAGS) $(PACKAGES); do n=$$((n+1)); echo "soak: $$n rounds passed"; done
@@ -126,8 +132,6 @@ update-keys: ## update the condition keys of all actions from AWS's authorizatio
 docs: generate ## regenerate the generated documentation
 	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestReferencePages' ./internal/archtest ./controlplane/services/conformance ./cmd/mica
 
-# Without -trimpath, build and test share what they compile: a fresh machine compiles once.
-dist: BUILD_FLAGS = -trimpath
 dist: build ## build the binary and a Debian package in dist/; DIST_ARCH=arm64 or amd64 cross-compiles
 ifeq ($(DIST_ARCH),)
 	deploy/build-deb.sh bin/mica dist $(VERSION)

@@ -81,7 +81,7 @@ func raise(t *testing.T, s Spec) *Lab {
 	s.Name, s.Region, s.Accel = "mt"+strconv.FormatInt(int64(pid), 36), "eu-central-1", guestimg.Accel(t)
 	s.Range = netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+pid%100, pid/100%128*2))
 	s.Binary = filepath.Join(dir, "mica")
-	if err := harness.Build(t.Context(), s.Binary); err != nil {
+	if err := harness.Install(t.Context(), s.Binary); err != nil {
 		t.Fatal(err)
 	}
 	l, err := Create(filepath.Join(dir, "lab"), s, nil)

@@ -10,6 +10,7 @@ import (
 
 // TestEveryServerFindsAllCalls, whichever server answered them, also one that was killed since.
 func TestEveryServerFindsAllCalls(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	leader, _ := c.Leader()
 	for _, s := range c.Servers {

@@ -12,6 +12,7 @@ import (
 // authority was removed to get a new one, does not start, until it has that of the others. The
 // only server gets a new one when it is made to go on alone.
 func TestALostAuthorityIsNotReplaced(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 0)
 	s, other := c.Servers[1], c.Servers[0]
 	id := s.ID()

@@ -14,6 +14,7 @@ import (
 // TestRestoreOntoNewServers: a backup brings back the cloud on servers that never saw it,
 // and the hosts' guests run on.
 func TestRestoreOntoNewServers(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	id := c.launch()
 	leader, follower := c.Leader()
@@ -82,6 +83,7 @@ func (p *Process) hasKeysOf(t *testing.T, old *Process) {
 // TestRecoverLostQuorum: with two of three servers lost for good, the third goes on alone,
 // after a warning.
 func TestRecoverLostQuorum(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	id := c.launch()
 	c.Servers[0].Must("CreateKeyPair", "KeyName", "kept", "KeyType", "ed25519")
@@ -109,6 +111,7 @@ func TestRecoverLostQuorum(t *testing.T) {
 // TestRestoreInPlace: the only server lost its log, and gets a backup in the same data directory.
 // Its host knows it again, and needs nothing.
 func TestRestoreInPlace(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	id, s := c.launch(), c.Servers[0]
 	file := filepath.Join(c.dir, "backup")

@@ -43,6 +43,7 @@ func (p *Process) ca(t *testing.T) (*pki.Authority, error) {
 // again while servers are killed, and nothing that was acknowledged is lost. A host that was off is named, and comes back by a
 // token; what the old authority signs is good for nothing.
 func TestANewAuthorityUnderLoad(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 2)
 	id := c.launch()
 	l, first := c.load(3), c.authority().Authority
@@ -146,6 +147,7 @@ func (p *Process) kept(t *testing.T) string {
 
 // TestAHostDoesNotListenToARemovedServer that was made to go on alone, when no other answers.
 func TestAHostDoesNotListenToARemovedServer(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	host := c.Agents[0]
 	_, out := c.Leader()

@@ -120,6 +120,7 @@ func (l *load) check() {
 // TestAnyServerTakesAnyCall: answers are the same wherever one asks, and a question sees
 // what was answered before it, on any server.
 func TestAnyServerTakesAnyCall(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	ctx := t.Context()
 	for i := range 60 {
@@ -206,6 +207,7 @@ func instances(t testing.TB, body string) []string {
 
 // TestKillLeaderUnderLoad: no acknowledged write is lost, and none that was refused is there.
 func TestKillLeaderUnderLoad(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 0)
 	l := c.load(12)
 	for range 2 {
@@ -223,6 +225,7 @@ func TestKillLeaderUnderLoad(t *testing.T) {
 // TestOneTokenDuringLeaderChange: many clients with one token, a leader that dies: one
 // reservation, and the same answer for all.
 func TestOneTokenDuringLeaderChange(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 2)
 	leader, follower := c.Leader()
 	ami := c.image(follower)
@@ -279,6 +282,7 @@ func TestOneTokenDuringLeaderChange(t *testing.T) {
 // TestRollingRestart: every server is restarted, one after the other, under load. Nothing
 // is lost, no answer is unknown to a client of a server that stays, and guests stay.
 func TestRollingRestart(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 2)
 	id := c.launch()
 	l := c.load(8)
@@ -306,6 +310,7 @@ func TestRollingRestart(t *testing.T) {
 // TestLeaderPaused: a leader that stands still for ten seconds is replaced meanwhile, and
 // neither says nor does anything wrong when it goes on.
 func TestLeaderPaused(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	l := c.load(6)
 	l.passes(50)
@@ -327,6 +332,7 @@ func TestLeaderPaused(t *testing.T) {
 // TestAgentsFollowTheLeader: when the leader dies, hosts are with the next one soon, and
 // get new work there.
 func TestAgentsFollowTheLeader(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 2)
 	leader, follower := c.Leader()
 	ami := c.image(follower)
@@ -343,6 +349,7 @@ func TestAgentsFollowTheLeader(t *testing.T) {
 // TestSilentHostIsImpaired: its instances say so, and stop saying so when it is back. A
 // host that merely beats adds nothing to the log.
 func TestSilentHostIsImpaired(t *testing.T) {
+	t.Parallel()
 	const lease = 8 * time.Second // longer than a busy machine stands still
 	c := Start(t, 1, 1, "--host-lease", lease.String())
 	id := c.launch()
@@ -367,6 +374,7 @@ func TestSilentHostIsImpaired(t *testing.T) {
 // TestUpTakesOthers: a server with its host in one process grows to three servers, and its
 // host is served by whichever leads.
 func TestUpTakesOthers(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 0, 0)
 	up := c.Server("up")
 	up.args = []string{"up", "--hypervisor", "sim", "--listen", "", "--listen-http", up.HTTP, "--throttle=false", "--region", region, "--zones", "a,b",
@@ -402,6 +410,7 @@ func TestUpTakesOthers(t *testing.T) {
 
 // TestTokens: what tokens are good for, and what not.
 func TestTokens(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	s := c.Servers[0]
 	other := Start(t, 1, 0)
@@ -467,6 +476,7 @@ func lostCertificate(t *testing.T, of, to *Process) {
 // TestRemovedMembersAreRefused: a removed host and a removed server are out at once, on
 // connections that are open too.
 func TestRemovedMembersAreRefused(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	leader, follower := c.Leader()
 	host := c.Agents[0]
@@ -516,6 +526,7 @@ func TestRemovedMembersAreRefused(t *testing.T) {
 
 // TestCertificatesRenewInARunningCluster: with a life of seconds all go on.
 func TestCertificatesRenewInARunningCluster(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1, "--certificate-life", "30s")
 	for _, p := range append(c.Servers[:3:3], c.Agents...) {
 		testkit.Wait(t, patience, p.Name+" to renew twice", func() bool {
@@ -531,6 +542,7 @@ func TestCertificatesRenewInARunningCluster(t *testing.T) {
 // TestBackAfterMonths: all machines were off for so long that every certificate has ended. They
 // are a cluster again by themselves, except a host that was removed meanwhile.
 func TestBackAfterMonths(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 2, "--certificate-life", "20s")
 	back, removed := c.Agents[0], c.Agents[1]
 	removed.Kill()
@@ -567,6 +579,7 @@ func TestBackAfterMonths(t *testing.T) {
 // TestDeadServerIsReplaced: a standby gets the vote of a server that died, which is then
 // removed, and may not come back as it was.
 func TestDeadServerIsReplaced(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 0, "--remove-dead-after", "15s")
 	standby := c.Server("s4", "--remove-dead-after", "15s", "--join", c.Servers[1].Address, "--token", c.Token("server"))
 	standby.Up()

@@ -10,6 +10,7 @@ import (
 
 // TestFaultsAreUndoneByTheNextLeader kills the leader that stopped an instance and disconnected a subnet.
 func TestFaultsAreUndoneByTheNextLeader(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	instance := c.launch()
 	leader, follower := c.Leader()

@@ -43,6 +43,7 @@ func (p *Process) status(m *pki.Member) error {
 // TestTheAuthoritysWordIsNotEnough: whoever has its key, as a server that was removed does, gets in
 // neither as a new member nor as one that is listed.
 func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	s, other, host := c.Servers[0], c.Servers[1], c.Agents[0]
 	ca, err := s.ca(t)

@@ -11,6 +11,7 @@ import (
 // TestALostLogIsNoNewCloud: the only server still has --bootstrap, and its log is gone. It does
 // not start, until the log is there again or somebody says that it is gone for good.
 func TestALostLogIsNoNewCloud(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	id := c.launch()
 	s := c.Servers[0]
@@ -36,6 +37,7 @@ func TestALostLogIsNoNewCloud(t *testing.T) {
 // TestAServerThatLostItsLogComesBack: of three servers, the first still has --bootstrap, and its
 // log is gone. It comes back as a new member, which the old one's vote does not count for.
 func TestAServerThatLostItsLogComesBack(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 1)
 	id := c.launch()
 	s := c.Servers[0]

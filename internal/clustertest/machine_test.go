@@ -8,6 +8,7 @@ import (
 // TestMachinesSayWhatTheyAre: a command that finds no server says what this machine is, and
 // nobody begins a second cloud on a host of a cluster.
 func TestMachinesSayWhatTheyAre(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	server, host := c.Servers[0], c.Agents[0]
 	says := func(p *Process, want []string, args ...string) {

@@ -14,6 +14,7 @@ import (
 // TestARemovedHostJoinsAnew: it says once what to do, and doing that in its old data directory
 // makes it a new host. The token that it joined with at first changes nothing.
 func TestARemovedHostJoinsAnew(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	s, host := c.Servers[0], c.Agents[0]
 	was := host.ID()
@@ -48,6 +49,7 @@ func TestARemovedHostJoinsAnew(t *testing.T) {
 // made for it. Any other token is refused, says which one is wanted, and stays good for another
 // machine.
 func TestAHostThatLostItsFolderComesBack(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 0)
 	s := c.Servers[0]
 	host := c.Agent("a1", "--host-name", "h1", "--zone", "b", "--join", s.Address, "--token", c.Token("agent"))

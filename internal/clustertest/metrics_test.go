@@ -26,6 +26,7 @@ func (p *Process) post(service, body string, header http.Header) string {
 
 // TestEveryServerHasAllMetrics, also one that was killed and missed some.
 func TestEveryServerHasAllMetrics(t *testing.T) {
+	t.Parallel()
 	c, now := Start(t, 3, 1), time.Now().UTC()
 	put := func(p *Process, value string) {
 		testkit.Wait(t, patience, p.Name+" to take a sample", func() bool {

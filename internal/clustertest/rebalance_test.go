@@ -44,6 +44,7 @@ func (c *Cluster) prints(want string, args ...string) (out string) {
 // TestCPUModelOfMixedHosts adds an older host to a zone. The running guest keeps its processor and cannot move there,
 // until it is stopped and started.
 func TestCPUModelOfMixedHosts(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 0)
 	s := c.Servers[0]
 	c.migratingHost("new", "Icelake-Server")

@@ -14,6 +14,7 @@ import (
 // TestServersShareTheKeyFile: whoever leads encrypts under the keys that another leader made, a server that lost its key file
 // gets it back, and a backup has none of it.
 func TestServersShareTheKeyFile(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 0)
 	volume := func(p *Process) string {
 		return p.Must("CreateVolume", "AvailabilityZone", region+"a", "Size", "1", "Encrypted", "true")

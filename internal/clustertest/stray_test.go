@@ -14,6 +14,7 @@ import (
 // TestEndedAfterTheBackup: what users ended after the backup is what they made of it when it is
 // restored, and nothing that ended by itself.
 func TestEndedAfterTheBackup(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	was, file := c.Servers[0], filepath.Join(c.dir, "backup")
 	body := was.Must("RunInstances", "ImageId", c.image(was), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "both")
@@ -58,6 +59,7 @@ func TestEndedAfterTheBackup(t *testing.T) {
 // TestYoungerThanTheBackup: guests that were launched after the backup run on when it is restored.
 // They are shown, hold their room, and are adopted or ended by a word.
 func TestYoungerThanTheBackup(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 1, 1)
 	old, file := c.launch(), filepath.Join(c.dir, "backup")
 	c.Servers[0].MustCLI("cluster", "backup", file)

@@ -12,6 +12,7 @@ import (
 // TestAnOperatorLooksAtTheCluster: an operator looks at a follower just when the leader stands
 // still, then when most servers do, and then when a clock is wrong.
 func TestAnOperatorLooksAtTheCluster(t *testing.T) {
+	t.Parallel()
 	c := Start(t, 3, 0)
 	first, asked := c.Leader()
 	first.Signal(syscall.SIGSTOP)

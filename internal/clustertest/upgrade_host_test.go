@@ -46,6 +46,7 @@ func TestHostOfSchema9(t *testing.T) {
 // A host of schema 10 keeps taking guests in the IPv4 subnets of a dual-stack VPC. It gets no guest with IPv6, and
 // encryption cannot be turned on before it is upgraded.
 func TestHostOfSchema10(t *testing.T) {
+	testkit.Long(t, testkit.GroupUpgrade)
 	c := Start(t, 1, 0)
 	server := c.Servers[0]
 	host := c.Agent("a1", "--join", server.Address, "--token", c.Token("agent"), "--zone", "a", "--underlay", "127.0.0.1", "--migration-port", "0")

@@ -3,6 +3,7 @@ package clustertest
 import (
 	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,12 +11,13 @@ import (
 	"github.com/micacloud/mica/internal/harness"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
 // releases are the commits of programs that this one must get on with: the last one of each
 // schema of the store.
-var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0"}
+var releases = []string{"6e42b96", "7102490", "3d48f03", "25f7b98", "01fc78b", "e861f64", "87561ed", "ccdd89f", "25cf248", "6986443", "68648e0", "9240f03"}
 
 // tooOld matches what any release logs when it reads a newer schema.
 var tooOld = regexp.MustCompile(`a newer schema than this (program knows|release supports); upgrade`)
@@ -33,22 +35,37 @@ func released(t *testing.T, commit string) string {
 	return bin
 }
 
-// TestUpgrade: servers and hosts of an older release are upgraded one by one, the server that
-// leads first and the worst way round: today's program leads the old ones and writes what it
-// would write. Nobody goes down, nothing is lost, and guests stay. The old program can come back
-// until the operator says that the upgrade is finished; then it says why it cannot.
-func TestUpgrade(t *testing.T) {
-	for i, commit := range releases {
-		t.Run(commit, func(t *testing.T) {
-			if i < len(releases)-1 {
-				testkit.Long(t, testkit.GroupUpgrade)
-			}
-			upgradeFrom(t, released(t, commit), i+1)
-		})
+func TestUpgradeFromSchema1(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 1) }
+func TestUpgradeFromSchema2(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 2) }
+func TestUpgradeFromSchema3(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 3) }
+func TestUpgradeFromSchema4(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 4) }
+func TestUpgradeFromSchema5(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 5) }
+func TestUpgradeFromSchema6(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 6) }
+func TestUpgradeFromSchema7(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 7) }
+func TestUpgradeFromSchema8(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 8) }
+func TestUpgradeFromSchema9(t *testing.T)  { upgradeFrom(t, testkit.GroupUpgrade, 9) }
+func TestUpgradeFromSchema10(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 10) }
+func TestUpgradeFromSchema11(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 11) }
+func TestUpgradeFromSchema12(t *testing.T) { upgradeFrom(t, testkit.GroupUpgrade, 12) }
+
+func TestEverySchemaHasAnUpgradeTest(t *testing.T) {
+	source, err := os.ReadFile("upgrade_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for schema := 1; schema < store.Schema; schema++ {
+		if schema > len(releases) || !strings.Contains(string(source), fmt.Sprintf("func TestUpgradeFromSchema%d(", schema)) {
+			t.Errorf("schema %d needs its last commit in releases, and a test", schema)
+		}
 	}
 }
 
-func upgradeFrom(t *testing.T, old string, schema int) {
+// upgradeFrom upgrades the servers and hosts of a release one by one, in the worst order: today's program leads the old ones.
+// Nothing may fail or be lost, and guests keep running. The old program can return until the operator finishes the upgrade,
+// and afterwards it explains why it cannot.
+func upgradeFrom(t *testing.T, group testkit.Group, schema int) {
+	testkit.Long(t, group)
+	old := released(t, releases[schema-1])
 	today, err := harness.Shared()
 	if err != nil {
 		t.Fatal(err)
@@ -105,45 +122,31 @@ func upgradeFrom(t *testing.T, old string, schema int) {
 	back.Ready()
 	c.Wait("the old program to be back", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 2 })
 	ids = append(ids, launch(back, "back"))
-	if out, err := c.Servers[1].CLI("cluster", "upgrade", "--finish"); err == nil {
+	if out, err := c.Servers[1].CLI("cluster", "upgrade", "--finish"); err == nil && schema < store.Schema {
 		t.Errorf("an upgrade is finished though an old server takes part: %s", out)
 	}
 	upgrade(back)
 	upgrade(c.Agents[0])
 	back.Ready()
 	c.Wait("all to be back", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 2 })
-	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool { // a server answers before its row says what it knows
-		out, err := back.CLI("cluster", "upgrade")
-		return err == nil && strings.Contains(out, "You can roll back until")
-	})
-	// Older servers would drop CPU options, so they are refused while those servers can come back.
 	withOptions := []string{"ImageId", image(back), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
 		"CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCore", "1"}
-	if schema < 6 {
-		var f *Failure
-		testkit.Wait(t, patience, "a definite answer", func() bool {
-			_, f = back.Call(t.Context(), "RunInstances", withOptions...)
-			return f == nil || f.Certain()
-		})
-		if f == nil || f.Code != "UnsupportedOperation" {
-			t.Errorf("a launch with CPU options before the upgrade is finished: %v", f)
-		}
+	if schema < store.Schema {
+		finishUpgrade(t, back, schema, withOptions)
 	}
-	testkit.Wait(t, patience, "the upgrade to be finished", func() bool {
-		out, err := back.CLI("cluster", "upgrade", "--finish")
-		return err == nil && strings.Contains(out, "finished: schema")
-	})
 	ids = append(ids, launch(c.Servers[0], "after"))
 	c.running(instances(t, back.Must("RunInstances", withOptions...))[0])
 	l.passes(20)
 	l.check()
 	swap(back, old)
-	testkit.Wait(t, patience, "the old program to say that it is too old", func() bool {
-		return tooOld.MatchString(back.LogTail(1 << 20))
-	})
-	back.Ended()
-	back.bin = today
-	back.Up()
+	if schema < store.Schema {
+		testkit.Wait(t, patience, "the old program to say that it is too old", func() bool {
+			return tooOld.MatchString(back.LogTail(1 << 20))
+		})
+		back.Ended()
+		back.bin = today
+		back.Up()
+	}
 	back.Ready()
 	for _, id := range ids {
 		c.running(id)
@@ -159,4 +162,28 @@ func upgradeFrom(t *testing.T, old string, schema int) {
 			}
 		}
 	}
+}
+
+// finishUpgrade raises the schema of a cluster that runs only today's program. withOptions is a launch with CPU options.
+func finishUpgrade(t *testing.T, server *Process, schema int, withOptions []string) {
+	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool { // a server answers before its row says what it knows
+		out, err := server.CLI("cluster", "upgrade")
+		return err == nil && strings.Contains(out, "You can roll back until")
+	})
+
+	// Older servers would drop CPU options, so they are refused while those servers can come back.
+	if schema < 6 {
+		var f *Failure
+		testkit.Wait(t, patience, "a definite answer", func() bool {
+			_, f = server.Call(t.Context(), "RunInstances", withOptions...)
+			return f == nil || f.Certain()
+		})
+		if f == nil || f.Code != "UnsupportedOperation" {
+			t.Errorf("a launch with CPU options before the upgrade is finished: %v", f)
+		}
+	}
+	testkit.Wait(t, patience, "the upgrade to be finished", func() bool {
+		out, err := server.CLI("cluster", "upgrade", "--finish")
+		return err == nil && strings.Contains(out, "finished: schema")
+	})
 }

@@ -64,7 +64,7 @@ func inSandbox(t *testing.T) bool {
 		return true
 	}
 	mica := filepath.Join(t.TempDir(), "mica")
-	must(t, harness.Build(t.Context(), mica))
+	must(t, harness.Install(t.Context(), mica))
 	pattern := "^" + t.Name() + "$"
 	if _, subtests, ok := strings.Cut(flag.Lookup("test.run").Value.String(), "/"); ok {
 		pattern += "/" + subtests

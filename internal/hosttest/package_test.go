@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/internal/harness"
 )
 
 // The two versions of the package. They contain the same binary: internal/clustertest tests upgrades from old releases.
@@ -34,25 +35,16 @@ func (h *host) boot(t *testing.T) {
 	h.start(t)
 	t.Logf("the host runs under hardware KVM: %t", h.Nested)
 	local(t, exec.Command("cp", local(t, exec.Command("../../deploy/cached-guest.sh", "tiny")), h.path(sharedDir, "tiny.qcow2")))
-	h.buildBinary(t)
 	h.awaitBoot(t)
 	h.provokeDenial(t)
 	// libvirt inspects QEMU at its first use. Under emulation that takes longer than Mica waits for an answer.
 	t.Log(h.run(t, "test -c /dev/kvm; cat /etc/debian_version; uname -r; virsh version"))
 }
 
-// buildBinary builds mica without symbols, as it is released. A smaller package also installs faster.
-func (h *host) buildBinary(t *testing.T) {
-	t.Helper()
-	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", h.path("mica"), "github.com/micacloud/mica/cmd/mica")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	local(t, build)
-}
-
 // installPackage packages the current source and installs it. A kept host therefore gets a developer's latest changes.
 func (h *host) installPackage(t *testing.T, version string) {
 	t.Helper()
-	h.buildBinary(t)
+	check(t, harness.Install(t.Context(), h.path("mica")))
 	pack := exec.Command("../../deploy/build-deb.sh", h.path("mica"), h.path(sharedDir), version)
 	pack.Env = append(os.Environ(), "MICA_DEB_COMPRESSION=none")
 	local(t, pack)

@@ -19,9 +19,17 @@ const (
 	AttrGuest = "guest" // the test boots real guests, with this acceleration
 )
 
+// RunVariable has a new value in each run of internal/testrun.
+const RunVariable = "MICA_TEST_RUN"
+
+// uncached keeps Go's test cache from answering for the package in a later run. The cache compares the variables that a test
+// reads, but it cannot see other programs or the state of the machine.
+func uncached() { _ = os.Getenv(RunVariable) }
+
 // Skip skips a test that cannot run on this machine. Under MICA_TEST_STRICT=1 the test fails instead.
 func Skip(t testing.TB, reason string) {
 	t.Helper()
+	uncached()
 	if os.Getenv("MICA_TEST_STRICT") == "1" {
 		t.Fatalf("skipped under MICA_TEST_STRICT=1: %s", reason)
 	}
@@ -41,6 +49,7 @@ func NotShort(t testing.TB) {
 func NeedRoot(t testing.TB) {
 	t.Helper()
 	NotShort(t)
+	uncached()
 	if os.Geteuid() != 0 {
 		Skip(t, "needs root")
 	}
@@ -49,6 +58,7 @@ func NeedRoot(t testing.TB) {
 // NeedProgram skips the test unless every program is on the PATH.
 func NeedProgram(t testing.TB, names ...string) {
 	t.Helper()
+	uncached()
 	for _, n := range names {
 		if _, err := exec.LookPath(n); err != nil {
 			Skip(t, "needs the program "+n)

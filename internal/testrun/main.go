@@ -1,141 +1,153 @@
 // Command testrun runs the tests for `make test`, `make test-long` and CI.
 //
-//	testrun test [PACKAGE...]     the tests that are in no group
-//	testrun long GROUP...         groups of long tests; without a name it lists them
-//	testrun ci                    test, then the groups that fit into the rest of CI's time
+//	testrun test [PACKAGE...]       the tests that are not long
+//	testrun long [SELECTOR...]      long tests, by group, package or pattern for their names
+//	testrun status [SELECTOR...]    the last result of each long test
+//	testrun ci                      test, and then the long tests that are required, affected or oldest
 //
 // It wraps `go test -json`. It repeats a failed real-guest test once, refuses unexplained skips in strict mode, and reports
 // where the time went. docs/development/testing.md describes the rules.
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
+	"os/signal"
+	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
+	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/harness"
+	"github.com/micacloud/mica/internal/testkit"
 )
 
+var (
+	parallel = flag.Uint("p", 3, "number of packages or long tests to run at once")
+	goFlags  = flag.String("flags", "", "extra flags for go test")
+	minutes  = flag.Uint("minutes", 0, "time limit for long tests")
+	binary   = flag.String("mica", "", "the mica binary for the tests; without it, each package builds its own")
+)
+
+var errUsage = errors.New("usage: testrun [flags] test [PACKAGE...] | long [SELECTOR...] | status [SELECTOR...] | ci")
+
 func main() {
-	if err := run(os.Args[1:]); err != nil {
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP)
+	context.AfterFunc(ctx, stop) // a second interrupt ends the runner at once
+	if err := run(ctx, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "testrun:", err)
 		os.Exit(1)
 	}
 }
 
-func run(args []string) error {
-	flags := flag.NewFlagSet("testrun", flag.ContinueOnError)
-	parallel := flags.Int("p", 3, "number of packages to test in parallel")
-	goFlags := flags.String("flags", "", "extra flags for go test")
-	deadline := flags.Int64("deadline", time.Now().Add(time.Hour).Unix(), "ci: deadline for the run, in Unix time")
-	if err := flags.Parse(args); err != nil {
-		return err
+func run(ctx context.Context, args []string) error {
+	if len(args) == 0 {
+		return errUsage
 	}
-	if flags.NArg() == 0 {
-		return errors.New("usage: testrun [flags] test [PACKAGE...] | long [GROUP...] | ci")
-	}
-	members, err := findMembers(".")
+	packages, err := listPackages("", "./...")
 	if err != nil {
 		return err
 	}
+	r, err := newRunner(packages)
+	if err != nil {
+		return err
+	}
+
+	limit := time.Duration(*minutes) * time.Minute
+	switch command, args := args[0], args[1:]; command {
+	case "test":
+		if len(args) > 0 {
+			if packages, err = listPackages("", args...); err != nil {
+				return err
+			}
+		}
+		return r.session(ctx, func() error { return r.test(ctx, packages) })
+	case "ci":
+		return r.session(ctx, func() error { return r.ci(ctx, packages, limit) })
+	case "long", "status":
+		rec, err := readRecord(r.recordFile)
+		if err != nil {
+			return err
+		}
+		tests, err := r.catalog.selected(args)
+		if command == "long" && len(args) == 0 && limit == 0 {
+			err = errors.New("specify what to run: make test-long MINUTES=n, GROUP=NAME, GROUP=all or TESTS=NAME")
+		}
+		if err != nil {
+			listGroups(r.out, r.catalog, rec)
+			return err
+		}
+
+		if command == "status" {
+			return rec.printStatus(r.out, tests)
+		}
+		return r.session(ctx, func() error { return r.long(ctx, tests, limit) })
+	}
+	return errUsage
+}
+
+// selected returns the tests that match any of the selectors, or all tests if there are no selectors.
+func (c catalog) selected(selectors []string) (catalog, error) {
+	for _, s := range selectors {
+		if !slices.ContainsFunc(c, func(t longTest) bool { return t.matches(s) }) {
+			return nil, fmt.Errorf("%q matches no group or long test; `make test-status` lists the tests", s)
+		}
+	}
+	return c.where(func(t longTest) bool { return len(selectors) == 0 || slices.ContainsFunc(selectors, t.matches) }), nil
+}
+
+func newRunner(packages []goPackage) (*runner, error) {
+	tests, err := findLongTests("", packages)
+	if err != nil {
+		return nil, err
+	}
+	cache, err := harness.CacheDir()
+	if err != nil {
+		return nil, err
+	}
+
 	seed := commitSeed()
-	r := &runner{
-		out: os.Stdout, members: members, parallel: *parallel, flags: strings.Fields(*goFlags),
+	return &runner{
+		out: os.Stdout, catalog: tests, recordFile: filepath.Join(cache, "long-tests.jsonl"), commit: commitName(),
+		parallel: max(1, int(*parallel)), flags: strings.Fields(*goFlags),
 		strict: os.Getenv("MICA_TEST_STRICT") == "1", minFree: minFreeBytes,
 		// The caller's environment comes last, so that it can override the seeds.
 		env: append([]string{"MICA_COMMIT_SEED=" + seed, "RAPID_SEED=" + seed}, os.Environ()...),
-	}
-	switch command, names := flags.Arg(0), flags.Args()[1:]; command {
-	case "test":
-		err = r.test(names)
-	case "long":
-		if len(names) == 0 {
-			listGroups(os.Stdout)
-			return errors.New("specify a group: make test-long GROUP=NAME, or GROUP=all")
-		}
-		err = r.long(names)
-	case "ci":
-		err = r.ci(time.Unix(*deadline, 0))
-	default:
-		return fmt.Errorf("unknown command %q", command)
-	}
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(r.out, "\nThe seed of this commit is %s (MICA_SEED, RAPID_SEED).\n", seed)
-	return r.report.print(r.out)
+		report: report{
+			stages: readStages(os.Getenv("MICA_TIMES")),
+			notes:  []string{"The seed of this commit is " + seed + " (MICA_SEED, RAPID_SEED)."},
+		},
+	}, nil
 }
 
-// test runs the tests that are in no group.
-func (r *runner) test(patterns []string) error {
-	if len(patterns) == 0 {
-		patterns = []string{"./..."}
-	}
-	packages, err := listPackages(patterns)
-	if err != nil {
+// session sets up what all jobs share, calls work, and prints the report.
+func (r *runner) session(ctx context.Context, work func() error) (err error) {
+	if r.tempDir, err = os.MkdirTemp("", "mica-testrun-"); err != nil {
 		return err
 	}
-	return r.run(job{packages: packages, parallel: r.parallel})
-}
+	defer os.RemoveAll(r.tempDir)
+	r.env = append(r.env, testkit.RunVariable+"="+filepath.Base(r.tempDir))
 
-// long runs groups by name.
-func (r *runner) long(names []string) error {
-	var chosen []group
-	for _, name := range names {
-		i := slices.IndexFunc(groups, func(g group) bool { return string(g.name) == name })
-		switch {
-		case name == "all":
-			chosen = append(chosen, groups...)
-		case i < 0:
-			listGroups(r.out)
-			return fmt.Errorf("unknown group %q", name)
-		default:
-			chosen = append(chosen, groups[i])
+	// The tests get a copy, so that a build during the run does not change the program under test.
+	if *binary != "" {
+		own := filepath.Join(r.tempDir, "mica")
+		program, err := os.ReadFile(*binary)
+		if err == nil {
+			err = os.WriteFile(own, program, 0o755)
 		}
-	}
-	for _, g := range chosen {
-		if err := r.group(g); err != nil {
+		if err != nil {
 			return err
 		}
+		r.env = append(r.env, harness.BinaryVariable+"="+own)
 	}
-	return nil
-}
 
-// group installs what a group needs, and runs its tests.
-func (r *runner) group(g group) error {
-	fmt.Fprintf(r.out, "\n==> group %s: %s (about %d minutes)\n", g.name, g.about, g.minutes)
-	began := time.Now()
-	for _, line := range g.prepare {
-		cmd := exec.Command("sh", "-c", line)
-		cmd.Stdout, cmd.Stderr = r.out, os.Stderr
-		if err := cmd.Run(); err != nil {
-			return fmt.Errorf("group %s: %s: %w", g.name, line, err)
-		}
+	if err = work(); ctx.Err() != nil {
+		err = errors.New("interrupted; the report covers only the tests that had ended")
 	}
-	j, err := g.job(r.members)
-	if err != nil {
-		return err
-	}
-	err = r.run(j)
-	r.report.groups = append(r.report.groups, timing{string(g.name), time.Since(began)})
-	return err
-}
-
-// commitSeed derives a seed from the commit, so that a commit's tests make the same random choices in every run.
-func commitSeed() string {
-	hash, err := git("rev-parse", "HEAD")
-	if err != nil { // a source archive
-		return "1"
-	}
-	n, _ := strconv.ParseUint(hash[:8], 16, 64)
-	return strconv.FormatUint(n+1, 10) // rapid takes 0 as "choose at random"
-}
-
-func git(args ...string) (string, error) {
-	out, err := exec.Command("git", args...).Output()
-	return strings.TrimSpace(string(out)), err
+	return errors.Join(r.report.print(r.out), err)
 }

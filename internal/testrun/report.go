@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// slowestShown is the number of tests in the list of the slowest.
+// slowestShown is the number of entries in the lists of the slowest tests and packages.
 const slowestShown = 30
 
 type timing struct {
@@ -18,10 +18,11 @@ type timing struct {
 
 // report is the outcome of all jobs. It is printed last, because the end of the output is what people read.
 type report struct {
-	tests, packages, groups []timing
-	passed, skipped         int // top-level tests
-	leftOut                 []string
-	flaky, failed           []failure
+	tests, packages []timing
+	stages          stages
+	passed, skipped int // top-level tests
+	notes           []string
+	flaky, failed   []failure
 }
 
 func (r *report) add(res *results) {
@@ -43,14 +44,11 @@ func (r *report) add(res *results) {
 
 // print writes the report, and returns an error if anything failed.
 func (r *report) print(w io.Writer) error {
-	printTimes(w, "Time per package", r.packages, len(r.packages))
-	printTimes(w, "Slowest tests", r.tests, slowestShown)
-	printTimes(w, "Time per group", r.groups, len(r.groups))
-	if len(r.leftOut) > 0 {
-		fmt.Fprintln(w, "\nGroups that did not run (make test-long GROUP=NAME):")
-		for _, line := range r.leftOut {
-			fmt.Fprintln(w, "  "+line)
-		}
+	printTimes(w, "Slowest packages", r.packages)
+	printTimes(w, "Slowest tests", r.tests)
+	r.stages.print(w)
+	for _, note := range r.notes {
+		fmt.Fprintf(w, "\n%s\n", note)
 	}
 	printFailures(w, "FLAKY", "These tests failed, then passed when rerun in isolation. Each is a bug in the test or in Mica:", r.flaky)
 	printFailures(w, "FAILED", "These tests failed:", r.failed)
@@ -61,13 +59,13 @@ func (r *report) print(w io.Writer) error {
 	return nil
 }
 
-func printTimes(w io.Writer, title string, times []timing, most int) {
+func printTimes(w io.Writer, title string, times []timing) {
 	if len(times) == 0 {
 		return
 	}
 	fmt.Fprintf(w, "\n%s:\n", title)
 	slices.SortStableFunc(times, func(a, b timing) int { return cmp.Compare(b.took, a.took) })
-	for _, t := range times[:min(most, len(times))] {
+	for _, t := range times[:min(slowestShown, len(times))] {
 		fmt.Fprintf(w, "%8.1f s  %s\n", t.took.Seconds(), t.name)
 	}
 }

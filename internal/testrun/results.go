@@ -2,6 +2,8 @@ package main
 
 import (
 	"bufio"
+	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -25,6 +27,8 @@ type event struct {
 type results struct {
 	out     io.Writer
 	verbose bool
+	began   time.Time
+	ended   func(testID) // called for each top-level test and package
 
 	order   []testID          // packages, tests and subtests as they started
 	action  map[testID]string // "pass", "fail" or "skip"; empty if it never ended
@@ -43,14 +47,22 @@ type failure struct {
 
 func newResults(out io.Writer, verbose bool) *results {
 	return &results{
-		out: out, verbose: verbose, action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{},
+		out: out, verbose: verbose, began: time.Now(),
+		action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{},
 		attrs: map[testID]map[string]string{}, guests: map[testID]bool{}, crashed: map[string]bool{},
 	}
 }
 
-func (r *results) read(events io.Reader) error {
+// read follows the events to their end. After an interrupt, the tests that had not ended count as not run.
+func (r *results) read(ctx context.Context, events io.Reader) error {
 	for lines := bufio.NewReader(events); ; {
 		line, err := lines.ReadBytes('\n')
+		if ctx.Err() != nil {
+			r.order = slices.DeleteFunc(r.order, func(id testID) bool { return r.action[id] == "" })
+			_, err := io.Copy(io.Discard, lines)
+			return err
+		}
+
 		var e event
 		if json.Unmarshal(line, &e) == nil {
 			r.note(e)
@@ -88,13 +100,25 @@ func (r *results) note(e event) {
 			r.output[id.top()] = append(r.output[id.top()], e.Output)
 		}
 	case "pass", "fail", "skip":
-		r.action[id], r.elapsed[id] = e.Action, time.Duration(e.Elapsed*float64(time.Second))
+		r.action[id], r.elapsed[id] = e.Action, seconds(e.Elapsed)
 		if id.name == "" {
 			r.endPackage(id)
 		} else if id == id.top() && (e.Action == "fail" || r.verbose) {
 			fmt.Fprint(r.out, strings.Join(r.output[id], ""))
 		}
+		if id == id.top() {
+			r.ended(id)
+		}
 	}
+}
+
+// result returns "pass", "fail" or "skip" for a test or package that is over. A test with a skipped subtest has not passed.
+func (r *results) result(id testID) string {
+	partial := slices.ContainsFunc(r.order, func(sub testID) bool { return sub.top() == id && r.action[sub] == "skip" })
+	if partial && r.action[id] == "pass" {
+		return "skip"
+	}
+	return cmp.Or(r.action[id], "fail")
 }
 
 // endPackage prints the package's own output, after that of tests that were still running when it ended.
@@ -103,6 +127,7 @@ func (r *results) endPackage(pkg testID) {
 		if id.pkg == pkg.pkg && id == id.top() && r.action[id] == "" {
 			r.crashed[pkg.pkg] = true
 			fmt.Fprint(r.out, strings.Join(r.output[id], ""))
+			r.ended(id)
 		}
 	}
 	fmt.Fprint(r.out, strings.Join(r.output[pkg], ""))
@@ -140,7 +165,7 @@ func (r *results) summary(id testID) (lines []string) {
 }
 
 // unexplainedSkips returns the skipped tests and subtests that no group would run.
-func (r *results) unexplainedSkips(all members, short bool) (skips []failure) {
+func (r *results) unexplainedSkips(all catalog, short bool) (skips []failure) {
 	for _, id := range r.order {
 		if id.name == "" || r.action[id] != "skip" || short && r.attrs[id][testkit.AttrShort] != "" {
 			continue
@@ -148,7 +173,7 @@ func (r *results) unexplainedSkips(all members, short bool) (skips []failure) {
 		switch g := testkit.Group(r.attrs[id][testkit.AttrGroup]); {
 		case g == "":
 			skips = append(skips, failure{id, append(r.summary(id.top()), "skipped in strict mode; put it into a group with testkit.Long")})
-		case !all[g][id.top()] || !slices.ContainsFunc(groups, func(known group) bool { return known.name == g }):
+		case !slices.ContainsFunc(all, func(t longTest) bool { return t.testID == id.top() && t.group == g }):
 			skips = append(skips, failure{id, []string{fmt.Sprintf("group %s would not run it; name the group in the test function itself", g)}})
 		}
 	}
