@@ -102,7 +102,7 @@ fuzz: ## run each fuzz test of PACKAGES for FUZZ_TIME; make test runs only their
 		done; \
 	done
 
-mutants: ## inject known bugs one at a time, and check that the tests find each
+mutants: ## (root) inject known bugs one at a time, and check that the tests find each
 	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutantsOf -v ./internal/mutanttest
 
 soak-all: soak-host build ## (root) repeat the tests with the race detector until one fails
