@@ -160,6 +160,9 @@ func TestThePlanIsWhatHappens(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if len(plan) == 0 {
+			t.Fatalf("nothing is planned for the change to %v", b)
+		}
 		for len(plan) > 0 {
 			if _, _, err := w.step(b); err != nil {
 				t.Fatal(err)

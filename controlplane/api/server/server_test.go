@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -376,15 +377,22 @@ func TestClientTokensEnd(t *testing.T) {
 		if a := f.post(run + "old-7"); !strings.Contains(a.text, ">first<") {
 			t.Error("remembered for too long")
 		}
-		for i := range 300 { // tokens as clients make them: at random
+		for i := range 150 { // the SDKs' tokens are random, and Terraform's ascend
 			f.post(fmt.Sprintf("%s%x", run, sha256.Sum224(fmt.Append(nil, i))))
+			f.post(fmt.Sprintf("%sterraform-%026d", run, i))
 		}
+
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), Resync: 5 * time.Second, Ensure: func(*store.Tx) error { return nil }}
+		loops.Run(ctx)
+
 		rows := 0
 		for range store.ClientTokens.List(f.db.Stale()) {
 			rows++
 		}
-		if rows > 400 { // 301 are alive
-			t.Errorf("%d rows: the outlived ones are not taken away", rows)
+		if rows != 301 {
+			t.Errorf("%d rows, want only the 301 that have not expired", rows)
 		}
 	})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// tokenLife is how long a client token is remembered, by the log's clock.
+// tokenLife is how long a client token is remembered, by the log's clock. Package control deletes the expired rows.
 const tokenLife = 24 * time.Hour
 
 // token makes an action happen once for a client token. The row that remembers it is
@@ -88,24 +88,5 @@ func (t *token) once(call *action.Call, a *wire.Action[*action.Call], in wire.In
 	if err := store.ClientTokens.Put(call.Tx, row); err != nil {
 		return nil, err
 	}
-	return out, forget(call.Tx, key)
-}
-
-// forget removes a few outlived rows that come after key. Clients choose tokens at
-// random, so new ones pass over the whole table in time: it never holds much more
-// than what a day brings.
-func forget(tx *store.Tx, key string) error {
-	left := 4
-	for row := range store.ClientTokens.From(tx, key) {
-		if left--; left < 0 {
-			break
-		}
-		if tx.Now().Sub(row.At) < tokenLife {
-			continue
-		}
-		if err := store.ClientTokens.Delete(tx, row.ID); err != nil {
-			return err
-		}
-	}
-	return nil
+	return out, nil
 }

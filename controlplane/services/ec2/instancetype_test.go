@@ -1,13 +1,17 @@
 package ec2_test
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 )
 
@@ -26,8 +30,36 @@ func TestStandardTypes(t *testing.T) {
 	if it := types.Get("t3.nano"); it.MemoryMiB != 512 || !it.Burstable {
 		t.Errorf("t3.nano: %+v", it)
 	}
-	if n := len(types.All()); n != 383 {
-		t.Errorf("%d types", n)
+}
+
+// Amazon's API model lists the names of all types. A family that Mica offers must have the same sizes, except bare metal.
+func TestStandardFamiliesAreComplete(t *testing.T) {
+	var model struct {
+		Shapes map[string]struct{ Enum []string }
+	}
+	text, err := models.Read("ec2")
+	if err == nil {
+		err = json.Unmarshal(text, &model)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	types, amazons, families := ec2.StandardTypes(), model.Shapes["InstanceType"].Enum, map[string]bool{}
+	for _, it := range types.All() {
+		family, size, _ := strings.Cut(it.Name, ".")
+		families[family] = true
+		if !slices.Contains(amazons, it.Name) {
+			t.Errorf("EC2 has no type %s", it.Name)
+		}
+		if n, err := strconv.Atoi(strings.TrimSuffix(size, "xlarge")); err == nil && it.VCPUs != 4*n && it.Name != "c4.8xlarge" {
+			t.Errorf("%s has %d vCPUs, want %d", it.Name, it.VCPUs, 4*n)
+		}
+	}
+	for _, name := range amazons {
+		if family, size, _ := strings.Cut(name, "."); families[family] && !strings.HasPrefix(size, "metal") && types.Get(name) == nil {
+			t.Errorf("%s is missing from its family", name)
+		}
 	}
 }
 
