@@ -1,9 +1,10 @@
 package main
 
 import (
+	"context"
+	"crypto/rand"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -13,12 +14,34 @@ import (
 
 const sample = "internal/testrun/testdata/sample"
 
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func packagesOf(t *testing.T, pattern string) []goPackage {
+	t.Helper()
+	packages, err := listPackages("../..", pattern)
+	must(t, err)
+	return packages
+}
+
+// sampleRunner returns a runner with one worker for the sample package, and its output.
+func sampleRunner(t *testing.T, env ...string) (*runner, *strings.Builder) {
+	t.Helper()
+	tests, err := findLongTests("../..", packagesOf(t, "./"+sample))
+	must(t, err)
+	out, dir := new(strings.Builder), t.TempDir()
+	return &runner{
+		out: out, dir: "../..", tempDir: dir, recordFile: filepath.Join(dir, "record"), commit: "abc", catalog: tests, parallel: 1,
+		env: append(append(os.Environ(), "SAMPLE_MARK="+filepath.Join(dir, "mark")), env...),
+	}, out
+}
+
 // TestOutcomes runs the real go test on the sample package.
 func TestOutcomes(t *testing.T) {
-	found, err := findMembers("testdata/sample")
-	if err != nil || len(found[testkit.GroupLab]) != 1 || !found[testkit.GroupLab][testID{".", "TestLong"}] {
-		t.Fatalf("members: %v, %v", found, err)
-	}
 	for _, c := range []struct {
 		test, group string
 		lenient, ok bool
@@ -36,15 +59,11 @@ func TestOutcomes(t *testing.T) {
 		{test: "TestLongByHelper", want: "group lab would not run it"},
 	} {
 		t.Run(c.test, func(t *testing.T) {
-			var out strings.Builder
-			r := &runner{
-				out: &out, dir: "../..", strict: !c.lenient, members: members{testkit.GroupLab: {{sample, "TestLong"}: true}},
-				env: append(os.Environ(), "MICA_TEST_GROUP="+c.group, "SAMPLE_MARK="+filepath.Join(t.TempDir(), "mark")),
-			}
-			if err := r.run(job{packages: []string{sample}, parallel: 1, flags: []string{"-vet=off", "-run", "^" + c.test + "$"}}); err != nil {
-				t.Fatal(err)
-			}
-			if err := r.report.print(&out); (err == nil) != c.ok || !strings.Contains(out.String(), c.want) {
+			r, out := sampleRunner(t, "MICA_TEST_GROUP="+c.group)
+			r.strict = !c.lenient
+			must(t, r.run(t.Context(), job{packages: []string{sample}, parallel: 1, flags: []string{"-count=1", "-run", "^" + c.test + "$"}}))
+			must(t, r.repeatFailures(t.Context()))
+			if err := r.report.print(out); (err == nil) != c.ok || !strings.Contains(out.String(), c.want) {
 				t.Errorf("error %v, want success %v and %q in:\n%s", err, c.ok, c.want, out.String())
 			}
 		})
@@ -52,56 +71,63 @@ func TestOutcomes(t *testing.T) {
 }
 
 func TestAPackageThatDoesNotBuildFails(t *testing.T) {
-	var out strings.Builder
-	r := &runner{out: &out, dir: "../..", env: os.Environ()}
-	if err := r.run(job{packages: []string{"internal/no-such-package"}, parallel: 1}); err == nil && r.report.print(&out) == nil {
+	r, out := sampleRunner(t)
+	if err := r.run(t.Context(), job{packages: []string{"internal/no-such-package"}, parallel: 1}); err == nil && r.report.print(out) == nil {
 		t.Errorf("no error:\n%s", out.String())
 	}
 }
 
-// TestGroupsMatchTheRepository: every group that a test names can be run, has tests, and covers paths that exist.
-func TestGroupsMatchTheRepository(t *testing.T) {
-	found, err := findMembers("../..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, g := range groups {
-		if g.name != race && len(found[g.name]) == 0 {
-			t.Errorf("group %s has no tests", g.name)
+func TestCacheAnswersOnlyForPureTests(t *testing.T) {
+	for test, want := range map[string]bool{"TestPasses": true, "TestUsesAProgram": false} {
+		var last string
+		for range 2 {
+			r, out := sampleRunner(t, testkit.RunVariable+"="+rand.Text())
+			r.flags = []string{"-run", "^" + test + "$"}
+			must(t, r.test(t.Context(), packagesOf(t, "./"+sample)))
+			last = out.String()
 		}
-		delete(found, g.name)
-		for _, path := range g.covers {
-			if _, err := os.Stat(filepath.Join("../..", path)); err != nil {
-				t.Errorf("group %s: %v", g.name, err)
-			}
+		if strings.Contains(last, "(cached)") != want {
+			t.Errorf("%s: want cached %v:\n%s", test, want, last)
 		}
 	}
-	for name := range found {
-		t.Errorf("tests name the group %s, which groups.go lacks", name)
+	if packagesOf(t, "./deploy")[0].cacheable() {
+		t.Error("the tests of deploy run scripts, and must not be cached")
 	}
 }
 
-func TestChoose(t *testing.T) {
-	all := []group{{name: "a", minutes: 10, covers: []string{"x/y"}}, {name: "b", minutes: 10, covers: []string{"x"}}, {name: "c", minutes: 40}}
-	tests := members{"c": {{"z", "TestZ"}: true}}
-	for _, c := range []struct {
-		changed string
-		turn    int
-		want    []testkit.Group
-	}{
-		{"x/y/f.go", 0, []testkit.Group{"a", "b"}},
-		{"x/y/f.go", 1, []testkit.Group{"b", "a"}},
-		{"x/yy/f.go", 0, []testkit.Group{"b"}},
-		{"x/y/DESIGN.md", 1, []testkit.Group{"b"}},    // by rotation
-		{"other.go", 2, []testkit.Group{"a"}},         // c does not fit
-		{"z/z_test.go", 1, []testkit.Group{"c", "b"}}, // c is due but too long, so b runs
-	} {
-		var got []testkit.Group
-		for _, g := range choose(all, tests, []string{c.changed}, c.turn, 30*time.Minute) {
-			got = append(got, g.name)
+func TestLongTestsAreRecorded(t *testing.T) {
+	r, out := sampleRunner(t)
+	must(t, r.long(t.Context(), r.catalog.where(func(t longTest) bool { return t.group == "lab" }), 0))
+
+	rec, err := readRecord(r.recordFile)
+	must(t, err)
+	for name, want := range map[string]string{"TestLong": "fail", "TestLongPasses": "pass", "TestLongFlaky": "flaky", "TestLongInPart": "skip"} {
+		if got := rec[sample+" "+name]; got.Result != want || got.Commit != "abc" {
+			t.Errorf("%s: %+v, want %s\n%s", name, got, want, out)
 		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s, turn %d: %v, want %v", c.changed, c.turn, got, c.want)
-		}
+	}
+	if r.report.print(out) == nil || !strings.Contains(out.String(), "of that, linker") {
+		t.Errorf("the report must fail, and show the time of linking:\n%s", out)
+	}
+}
+
+func TestAnInterruptedRunContinues(t *testing.T) {
+	r, _ := sampleRunner(t)
+	tests := r.catalog.where(func(t longTest) bool { return t.group == "guests" })
+	ctx, interrupt := context.WithCancel(t.Context())
+	done := make(chan error, 1)
+	go func() { done <- r.long(ctx, tests, 0) }()
+
+	testkit.Wait(t, 5*time.Minute, "the first result", func() bool {
+		rec, _ := readRecord(r.recordFile)
+		return len(rec) > 0
+	})
+	interrupt()
+	must(t, <-done)
+
+	rec, err := readRecord(r.recordFile)
+	must(t, err)
+	if got := names(rec.longestWaiting(tests, 0)); len(rec) != 1 || len(r.report.failed) > 0 || got != "TestHangs TestBeforeTheHang" {
+		t.Errorf("recorded %v, reported %v, and would continue with %s", rec, r.report.failed, got)
 	}
 }

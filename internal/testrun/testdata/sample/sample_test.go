@@ -4,6 +4,7 @@ package sample
 import (
 	"os"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/internal/testkit"
 )
@@ -48,3 +49,24 @@ func TestLong(t *testing.T) {
 func TestLongByHelper(t *testing.T) { long(t) }
 
 func long(t *testing.T) { testkit.Long(t, testkit.GroupLab) }
+
+func TestUsesAProgram(t *testing.T) { testkit.NeedProgram(t, "sh") }
+
+func TestLongPasses(t *testing.T) { testkit.Long(t, testkit.GroupLab) }
+
+func TestLongFlaky(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
+	TestFlakyGuest(t)
+}
+
+func TestLongInPart(t *testing.T) {
+	testkit.Long(t, testkit.GroupLab)
+	TestPlainSkip(t)
+}
+
+func TestBeforeTheHang(t *testing.T) { testkit.Long(t, testkit.GroupGuests) }
+
+func TestHangs(t *testing.T) {
+	testkit.Long(t, testkit.GroupGuests)
+	time.Sleep(time.Hour)
+}
