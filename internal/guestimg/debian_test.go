@@ -70,7 +70,7 @@ func TestDebianBootsAndUpgrades(t *testing.T) {
 		t.Fatal(err)
 	}
 	g := bootDisk(t, "raw", file("disk"), "-m", "512", "-kernel", file("vmlinuz"), "-initrd", file("initrd.img"),
-		"-append", `root=LABEL=rootfs ro console=ttyS0 net.ifnames=0 systemd.run="/bin/sh /dev/disk/by-id/virtio-script" systemd.run_success_action=poweroff systemd.run_failure_action=poweroff`,
+		"-append", `root=LABEL=rootfs ro console=ttyS0 net.ifnames=0 norandmaps systemd.run="/bin/sh /dev/disk/by-id/virtio-script" systemd.run_success_action=poweroff systemd.run_failure_action=poweroff`,
 		"-drive", "if=none,id=s,format=raw,readonly=on,file="+file("script"), "-device", "virtio-blk-pci,drive=s,serial=script",
 		"-device", "pcie-root-port,id=slot9,chassis=9")
 	g.waitFor("MICA-TEST: plug")

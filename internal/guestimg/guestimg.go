@@ -18,7 +18,7 @@ var (
 	tiny    = sync.OnceValues(func() (string, error) { return cached("tiny") })
 	tinySSH = sync.OnceValues(func() (string, error) { return cached("tiny-ssh") })
 	tinyARM = sync.OnceValues(func() (string, error) { return cached("tiny-arm64") })
-	debian  = sync.OnceValues(func() (string, error) { return cached("debian") })
+	debian  = sync.OnceValues(func() (string, error) { return cached("debian-no-aslr") })
 )
 
 // Tiny returns the path of the tiny guest's qcow2 image: Debian's cloud kernel and a
@@ -45,7 +45,8 @@ func TinyARM64(t testing.TB) string {
 }
 
 // Debian returns the path of a Debian qcow2 image, 2 GiB, with cloud-init and an SSH
-// server. The image is shared: boot an overlay of it, never itself.
+// server. Its kernel does not randomize addresses, which makes emulation much faster.
+// The image is shared: boot an overlay of it, never itself.
 func Debian(t testing.TB) string {
 	t.Helper()
 	return need(t, debian)

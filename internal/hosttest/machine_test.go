@@ -120,7 +120,7 @@ func (m *machine) arguments(t *testing.T) []string {
 		"systemd.set_credential_binary=ssh.authorized_keys.root:" + base64.StdEncoding.EncodeToString(ssh.MarshalAuthorizedKey(public)),
 		// These only save time.
 		"no_timer_check mitigations=off tsc=reliable cryptomgr.notests rodata=off init_on_alloc=0 fsck.mode=skip",
-		"systemd.mask=user@0.service",
+		"systemd.mask=user@0.service norandmaps",
 	}
 	image := strings.TrimSuffix(m.Image, ".qcow2")
 	return append(append(cpu, m.spareHardware()...),

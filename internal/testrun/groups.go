@@ -43,7 +43,7 @@ var groups = []group{
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
 		typical: 4 * time.Minute,
-		prepare: []string{"deploy/cached-guest.sh debian", "deploy/install-session-plugin.sh"},
+		prepare: []string{"deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
 	},
 	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",
@@ -68,7 +68,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupMutants, about: "bugs injected into the product, which the tests must detect",
-		typical: 3 * time.Minute,
+		typical: 3 * time.Minute, serial: true,
 	},
 	{
 		name: testkit.GroupNetwork, about: "IPv6, BGP, encrypted tunnels, VPN clients, ACME, PrivateLink and mirroring",
@@ -78,7 +78,7 @@ var groups = []group{
 	{
 		name: testkit.GroupPacker, about: "Packer builds an image from a real Debian guest",
 		typical: 10 * time.Minute,
-		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian"},
+		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian-no-aslr"},
 	},
 	{
 		name: race, about: "the tests that need no root, with the race detector",
