@@ -1,5 +1,5 @@
 #!/bin/bash
-# Copies the cached Debian image, and adds norandmaps to its kernel's command line. The copy is for tests and demos without KVM.
+# Copies the cached Debian image, and adds norandmaps to its kernel's command line. The copy is only for tests.
 #
 #   deploy/build-debian-no-aslr.sh OUT.qcow2
 #

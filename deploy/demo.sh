@@ -24,12 +24,14 @@ sub() { awk -v a="$1" -v b="$2" 'BEGIN { print a - b }'; }
 fail() { echo "demo: $*" >&2; exit 1; }
 trap 'if [ $? -ne 0 ] && [ -e "$state/mica.log" ]; then echo "demo: failed while ${current:-finishing}. Last lines of $state/mica.log:" >&2; tail -n 15 "$state/mica.log" >&2; fi' EXIT
 
-step "installing missing packages"
-record_packages deploy/install-packages.sh run demo
+# Installing mostly waits for the network and the disk, so the compiler runs meanwhile.
+step "installing missing packages and building mica (several minutes the first time)"
+(trap - INT; make -s build BUILD_FLAGS=-v 2>&1 | build_progress >&2) &
+build=$!
+record_packages deploy/install-packages.sh run demo || { wait; fail "cannot install the packages; see apt's messages above"; }
+wait "$build"
 step "preparing the host"
 deploy/host-up.sh
-step "building mica (several minutes the first time)"
-make -s build BUILD_FLAGS=-v 2>&1 | build_progress >&2
 
 listen=(--region "$region" --zones a --listen "$https" --listen-http "$http" ${pool:+--public-pool "$pool"})
 install -d -m 711 "$state" "$state/data"
@@ -90,7 +92,7 @@ if [ "$id" = None ]; then
 echo "Hello from $(hostname): this file was written by user data." > /etc/motd
 echo "MICA-DEMO: user data ran on $(hostname)" > /dev/console
 USERDATA
-    type=t3.micro
+    type=t2.micro # one vCPU, because an emulated guest with several can hang
     if [ "$(uname -m)" = aarch64 ]; then type=t4g.micro; fi
     id=$(aws ec2 run-instances --image-id "$ami" --instance-type "$type" --key-name demo --security-group-ids "$group" \
         --user-data "file://$state/user-data" --tag-specifications 'ResourceType=instance,Tags=[{Key=Name,Value=demo}]' \
