@@ -114,20 +114,21 @@ func TestLongTestsAreRecorded(t *testing.T) {
 func TestAnInterruptedRunContinues(t *testing.T) {
 	r, _ := sampleRunner(t)
 	tests := r.catalog.where(func(t longTest) bool { return t.group == "guests" })
+	must(t, appendOutcome(r.recordFile, outcome{Test: "another"})) // an empty record would rotate the order
 	ctx, interrupt := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- r.long(ctx, tests, 0) }()
 
 	testkit.Wait(t, 5*time.Minute, "the first result", func() bool {
 		rec, _ := readRecord(r.recordFile)
-		return len(rec) > 0
+		return len(rec) > 1
 	})
 	interrupt()
 	must(t, <-done)
 
 	rec, err := readRecord(r.recordFile)
 	must(t, err)
-	if got := names(rec.longestWaiting(tests, 0)); len(rec) != 1 || len(r.report.failed) > 0 || got != "TestHangs TestBeforeTheHang" {
+	if got := names(rec.longestWaiting(tests, 0)); len(rec) != 2 || len(r.report.failed) > 0 || got != "TestHangs TestBeforeTheHang" {
 		t.Errorf("recorded %v, reported %v, and would continue with %s", rec, r.report.failed, got)
 	}
 }

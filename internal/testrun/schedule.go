@@ -9,7 +9,7 @@ import (
 const (
 	// maxBatch limits the expected time of a batch with several tests, so that the work spreads evenly over the workers.
 	maxBatch = 8 * time.Minute
-	// rotationStep is how far each commit moves the starting point among the tests that have no record.
+	// rotationStep is how far each commit moves the starting point on a machine without a record.
 	rotationStep = 20 * time.Minute
 )
 
@@ -32,7 +32,7 @@ func (rec record) estimate(tests ...longTest) (sum time.Duration) {
 }
 
 // longestWaiting orders tests: those that failed, those that never ran, and then the others by the age of their last run.
-// turn, the number of the commit, rotates the tests that never ran, so that machines without a record also reach them all.
+// Without a record, the list is rotated by turn, the number of the commit, so that new machines also reach all tests.
 func (rec record) longestWaiting(tests catalog, turn int) catalog {
 	failed := tests.where(func(t longTest) bool { return rec[t.key()].Result == "fail" })
 	never := tests.where(func(t longTest) bool { return rec[t.key()].Result == "" })
@@ -40,7 +40,7 @@ func (rec record) longestWaiting(tests catalog, turn int) catalog {
 	slices.SortStableFunc(rest, func(a, b longTest) int { return rec[a.key()].Began.Compare(rec[b.key()].Began) })
 
 	start := 0
-	if total := rec.estimate(never...); total > 0 {
+	if total := rec.estimate(never...); len(rec) == 0 && total > 0 {
 		for skip := time.Duration(turn) * rotationStep % total; skip >= rec.estimate(never[start]); start++ {
 			skip -= rec.estimate(never[start])
 		}
