@@ -138,13 +138,13 @@ func BenchmarkDecodeRow(b *testing.B) {
 	for _, name := range []string{"committed", "image-ready", "volume-ready", "domain-started", "network-ready", "resumed"} {
 		boot.Steps = append(boot.Steps, model.BootEvent{Name: name, At: boot.Created})
 	}
-	enc, err := Boots.encodeRow(nil, boot)
+	enc, err := Boots.table.encodeRow(nil, boot)
 	if err != nil {
 		b.Fatal(err)
 	}
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, err := Boots.decodeRow(Schema, string(enc)); err != nil {
+		if _, err := Boots.table.decodeRow(Schema, string(enc)); err != nil {
 			b.Fatal(err)
 		}
 	}
