@@ -91,7 +91,18 @@ func (b *Browser) Sees(text string) {
 // Click clicks a button or link by what it says, wherever the page moves it meanwhile.
 func (b *Browser) Click(text string) {
 	b.m.t.Helper()
-	what := fmt.Sprintf(`((//button|//a|//summary)[not(@disabled)][normalize-space()=%q])[1]`, text)
+	b.click(fmt.Sprintf(`((//button|//a|//summary)[not(@disabled)][normalize-space()=%q])[1]`, text))
+}
+
+// Launch submits the launch form. Its button moves when the dry run's answer arrives, so a click at its position could miss.
+func (b *Browser) Launch() {
+	b.m.t.Helper()
+	b.click(`//*[contains(@class, "plan")]//button[contains(@class, "main")][not(@disabled)]`)
+}
+
+// click waits for a visible element with the XPath what, and clicks it.
+func (b *Browser) click(what string) {
+	b.m.t.Helper()
 	b.Do(chromedp.Poll(fmt.Sprintf(`(() => {
 		const e = document.evaluate(%q, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue;
 		if (e === null || !e.checkVisibility()) return false;

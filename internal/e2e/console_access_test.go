@@ -97,7 +97,7 @@ func (o *owner) createLimitedUser() {
 	o.Click("Sign in")
 	o.signedInAs("amy")
 	o.Click("Launch")
-	o.Do(chromedp.Click(".plan .main:enabled"))
+	o.Launch()
 	o.Sees("user/amy is not authorized to perform")
 
 	o.open("My account")

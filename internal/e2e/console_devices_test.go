@@ -90,7 +90,7 @@ func TestConsoleDevices(t *testing.T) {
 	b.toggle("zigbee")
 	b.Sees("mica:devices")
 	b.Inspect("page launch with devices")
-	b.Do(chromedp.Click(".plan .main:enabled"))
+	b.Launch()
 	b.Sees("running:")
 	b.Sees("1 × NVIDIA T4")
 	b.Inspect("page instance with devices")

@@ -58,7 +58,7 @@ func TestConsoleEdits(t *testing.T) {
 	b.Sees("reconnecting")
 	m.Up()
 	b.Sees("Live")
-	b.Do(chromedp.Click(".plan .main:enabled"))
+	b.Launch()
 	m.until("<value>half filled</value>", "DescribeTags")
 	for _, s := range b.Trouble {
 		t.Error(s)

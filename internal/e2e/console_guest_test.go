@@ -28,7 +28,7 @@ func TestConsoleWithARealGuest(t *testing.T) {
 	o.Set("Name", "web")
 	o.Set("Instance type", "t2.small") // one vCPU: an emulated guest with several can hang
 	o.Sees("t2.small")
-	o.Do(chromedp.Click(".plan .main:enabled"))
+	o.Launch()
 	o.Sees("running:")
 	testkit.Wait(t, patience, "the private key", func() bool { return os.Chmod(filepath.Join(downloads, "web-key.pem"), 0o600) == nil })
 	o.Click("Add volume…")

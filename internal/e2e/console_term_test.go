@@ -171,7 +171,7 @@ func (s *schoolTerm) doFirstExercise() {
 	b.Set("Name", "first")
 	b.Set("Instance type", "t2.small") // one vCPU: an emulated guest with several can hang
 	b.Sees("t2.small")
-	b.Do(chromedp.Click(".plan .main:enabled"))
+	b.Launch()
 	b.Sees("running:")
 	s.instance = s.fleetInstance("first").ID
 	s.awaitBoot()

@@ -36,7 +36,7 @@ func TestConsole(t *testing.T) {
 	b.Fill("Name", name)
 	b.toggle("Allow SSH (port 22) from any address")
 	saved := b.Saves()
-	b.Do(chromedp.Click(".plan .main:enabled"))
+	b.Launch()
 	b.Sees("running:")
 	b.Sees(name)
 	m.knowsKey(saved)
@@ -78,10 +78,11 @@ func TestConsole(t *testing.T) {
 	amy.Keys.Access, amy.Keys.Secret = made.AccessKey.AccessKeyID, made.AccessKey.SecretAccessKey
 	b.m = &amy
 	b.SignIn()
-	b.Do(chromedp.Navigate(b.At("/launch")), chromedp.Click(".plan .main:enabled"))
+	b.Do(chromedp.Navigate(b.At("/launch")))
+	b.Launch()
 	b.Sees("is not authorized to perform: ec2:CreateSecurityGroup")
 	b.toggle("Create a security group for this launch")
-	b.Do(chromedp.Click(".plan .main:enabled"))
+	b.Launch()
 	b.Sees("is not authorized to perform: ec2:RunInstances")
 	b.SignOut()
 	b.m = m

@@ -102,7 +102,25 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much longer than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
-	"TestCourseWithDebian": 20 * time.Minute,
+	"TestCourseWithDebian":                   20 * time.Minute,
+	"TestConsoleJobs":                        4 * time.Minute,
+	"TestConsoleShots":                       4 * time.Minute,
+	"TestFaultsInBackupAndRestore":           6 * time.Minute,
+	"TestInstallFromISOByBIOS":               5 * time.Minute,
+	"TestInstallFromISOByUEFI":               5 * time.Minute,
+	"TestKillItWhileItScales":                10 * time.Minute,
+	"TestKilledAtEveryPoint":                 5 * time.Minute,
+	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
+	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
+	"TestMigrateWithItsDisk":                 8 * time.Minute,
+	"TestRestoreFromBucket":                  4 * time.Minute,
+	"TestRestoreOnCeph":                      6 * time.Minute,
+	"TestSDKs":                               6 * time.Minute,
+	"TestSyncInBoundedMemory":                17 * time.Minute,
+	"TestTerraform":                          5 * time.Minute,
+	"TestTerraformRequestsCertificate":       5 * time.Minute,
+	"TestVolumesInCeph":                      6 * time.Minute,
+	"TestVolumesLast":                        4 * time.Minute,
 }
 
 // groupNamed returns a group, or the zero value.

@@ -67,7 +67,7 @@ func (r *runner) drain(ctx context.Context, q *queue) (err error) {
 func (r *runner) jobOf(tests catalog, estimate time.Duration) job {
 	first := tests[0]
 	j := job{long: tests, parallel: 1, env: []string{"MICA_TEST_GROUP=" + string(first.group)}}
-	j.flags = []string{"-count=1", fmt.Sprint("-timeout=", 20*time.Minute+2*estimate)}
+	j.flags = []string{"-count=1", fmt.Sprint("-timeout=", 30*time.Minute+2*estimate)}
 	if first.group == race {
 		for _, t := range tests {
 			j.packages = append(j.packages, t.pkg)
