@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/harness"
 )
 
 // most is how much of one log a failed test shows: its beginning, where things went wrong,
@@ -25,6 +27,10 @@ func (c *cluster) logsOf(t *testing.T) {
 		}
 		c.show(t)
 		files, _ := filepath.Glob(filepath.Join(c.Dir, "*", "log", "*.log"))
+		qemus, _ := filepath.Glob(filepath.Join(c.Dir, "*", "libvirt", "log", "qemu", "*.log"))
+		for _, file := range qemus { // only these explain some failures of migration and hibernation
+			t.Logf("%s ends:\n%s", file, harness.Tail(file, 800))
+		}
 		for _, file := range files {
 			if text := part(file, c.marks[file]); text != "" {
 				name, _ := filepath.Rel(c.Dir, file)

@@ -127,7 +127,7 @@ func TestStaleIndexesAreSeen(t *testing.T) {
 	from := manyThings(t, 700)
 	state := *from.committed.Load()
 	state.db = &db{slices.Clone(state.db.trees), state.db.cache}
-	state.db.trees[things.indexNamed("host").slot] = tree.New(false)
+	state.db.trees[things.table.indexNamed("host").slot] = tree.New(false)
 	var stale bytes.Buffer
 	if _, err := (Snapshot{&state}).WriteTo(&stale); err != nil {
 		t.Fatal(err)
@@ -143,7 +143,7 @@ func TestStaleIndexesAreSeen(t *testing.T) {
 
 // An index whose function gives other keys has another shape.
 func TestShapesTellIndexesApart(t *testing.T) {
-	tb := &table{name: "x", new: func() any { return new(row) }, codec: things.codec}
+	tb := &table{name: "x", new: func() any { return new(row) }, codec: things.table.codec}
 	shape := func(keys func(*row) []string) string {
 		x := index{name: "i", keys: func(r any) []string { return keys(r.(*row)) }}
 		return string(x.shape(tb))
@@ -173,7 +173,7 @@ func TestShapesTellIndexesApart(t *testing.T) {
 func FuzzRestoreFrames(f *testing.F) {
 	f.Add("\x01\x00\x01\x12a\xa1bIDaa", "\x00\x00\x04h\x00\x01a", true)
 	f.Fuzz(func(t *testing.T, rows, entries string, older bool) {
-		h := header{Schema: Schema, Epoch: 1, Rev: 1, Tables: []tableHeader{things.header}}
+		h := header{Schema: Schema, Epoch: 1, Rev: 1, Tables: []tableHeader{things.table.header}}
 		if older {
 			h.Schema--
 		}
