@@ -196,7 +196,7 @@ func TestDocumentedCommandsExist(t *testing.T) {
 
 // notMica are flags and variables in the documentation that are others'.
 var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT",
-	"MICA_TERRAFORM_MIRROR", "MICA_CI_BASE"}
+	"MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE"}
 
 // TestDocumentedSettingsExist: a flag that is named alone belongs to some command, and a
 // variable MICA_X to the flag --x.

@@ -68,5 +68,5 @@ func TestBeforeTheHang(t *testing.T) { testkit.Long(t, testkit.GroupGuests) }
 
 func TestHangs(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)
-	time.Sleep(time.Hour)
+	testkit.Wait(t, time.Hour, "the interrupt", func() bool { return false })
 }
