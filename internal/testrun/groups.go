@@ -42,7 +42,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
-		typical: 4 * time.Minute,
+		typical: 6 * time.Minute,
 		prepare: []string{"deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
 	},
 	{
@@ -102,6 +102,7 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much longer than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
+	"TestMutantsOfTheCluster":                8 * time.Minute,
 	"TestCourseWithDebian":                   20 * time.Minute,
 	"TestConsoleJobs":                        4 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,

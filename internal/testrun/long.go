@@ -45,7 +45,7 @@ func (r *runner) drain(ctx context.Context, q *queue) (err error) {
 			j := r.jobOf(b.tests, q.record.estimate(b.tests...))
 			if err = r.prepare(ctx, j); err == nil {
 				running = append(running, b)
-				go func() { done <- finished{b, r.run(ctx, j)} }()
+				go func() { done <- finished{b, r.runLong(ctx, j)} }()
 			}
 		}
 		if len(running) == 0 {
@@ -61,6 +61,16 @@ func (r *runner) drain(ctx context.Context, q *queue) (err error) {
 	rec, readErr := readRecord(r.recordFile)
 	r.report.notes = append(r.report.notes, rec.summary(r.catalog)+"\n`make test-status` lists them, and `make test-long MINUTES=n` continues.")
 	return errors.Join(err, readErr)
+}
+
+// runLong runs a batch's job. With the race detector it compiles first, because the job itself would use only one core for that.
+func (r *runner) runLong(ctx context.Context, j job) error {
+	if j.long[0].group == race {
+		if err := r.compile(ctx, append([]string{"list", "-race", "-test", "-export"}, j.patterns()...), j.env...); err != nil {
+			return err
+		}
+	}
+	return r.run(ctx, j)
 }
 
 // jobOf returns the run of go test for a batch.

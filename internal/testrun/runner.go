@@ -177,10 +177,10 @@ func (r *runner) goTest(ctx context.Context, j job) (*results, error) {
 }
 
 // compile runs a go command that starts no test.
-func (r *runner) compile(ctx context.Context, args []string) error {
+func (r *runner) compile(ctx context.Context, args []string, env ...string) error {
 	cmd, account := r.goCommand(ctx, args)
 	defer account()
-	cmd.Env = append(cmd.Env, harness.CompilerEnv...)
+	cmd.Env = slices.Concat(cmd.Env, harness.CompilerEnv, env)
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("compile the tests: %w", err)
 	}
