@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -99,11 +100,16 @@ func (c *cloud) checkNoMention(texts ...string) {
 		return err
 	}))
 	for id, row := range all {
+		// A quantity such as 0.00152444444444444 can contain the digits of an account ID.
+		row = fraction.ReplaceAllString(row, "$1")
 		if at := slices.IndexFunc(texts, func(text string) bool { return strings.Contains(id.key+row, text) }); at >= 0 {
 			c.t.Errorf("%q still mentions %s: %s", id, texts[at], row)
 		}
 	}
 }
+
+// fraction matches the decimal places of a number in JSON.
+var fraction = regexp.MustCompile(`(":-?\d+)\.\d+`)
 
 // TestDeletionCoversEveryTable deletes an account one resource at a time, with a restart after each. The state must then be
 // as it was before the account existed.
