@@ -134,12 +134,7 @@ func newPair(t *testing.T) *pair {
 	if err != nil {
 		t.Fatal(err)
 	}
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := free.Addr().String()
-	free.Close()
+	address := testkit.FreeAddress(t)
 	p := &pair{ca: ca, ha: carry(t), hb: carry(t)}
 	log := slog.New(slog.DiscardHandler)
 	p.a = &Mover{Hypervisor: p.ha, Peers: &TLS{Member: member(t, ca, pki.RoleHost, hostA)}, Socket: sockets(t.TempDir()), Log: log}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/harness"
+	"github.com/micacloud/mica/internal/testkit"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 )
@@ -94,9 +95,11 @@ func (c *cloud) flags() []string {
 }
 
 func (c *cloud) up() (err error) {
-	if c.address, err = harness.FreeAddress(); err != nil {
+	port, err := testkit.FindPort()
+	if err != nil {
 		return err
 	}
+	c.address = fmt.Sprint("127.0.0.1:", port)
 	args := append([]string{"up", "--region", c.signer.Region, "--zones", "a", "--listen", "", "--listen-http", c.address,
 		"--root-access-key", c.signer.AccessKey, "--root-secret-key", c.signer.Secret, "--throttle=false", "--public-pool", "100.126.255.0/24"}, c.flags()...)
 	if c.process, err = harness.Start(exec.Command(c.bin, slices.Concat(args, c.sim, c.settings)...), c.dir+"/mica.log"); err != nil {

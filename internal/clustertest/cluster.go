@@ -127,7 +127,7 @@ func (c *Cluster) end() {
 
 // Server describes a server that is not started yet.
 func (c *Cluster) Server(name string, flags ...string) *Process {
-	p := &Process{t: c.t, c: c, bin: c.bin, Name: name, HTTP: freeAddress(c.t), Address: freeAddress(c.t)}
+	p := &Process{t: c.t, c: c, bin: c.bin, Name: name, HTTP: testkit.FreeAddress(c.t), Address: testkit.FreeAddress(c.t)}
 	c.all = append(c.all, p)
 	p.args = append([]string{"server", "--listen", "", "--listen-http", p.HTTP, "--cluster-listen", p.Address, "--throttle=false"}, flags...)
 	return p
@@ -138,15 +138,6 @@ func (c *Cluster) Agent(name string, flags ...string) *Process {
 	p := &Process{t: c.t, c: c, bin: c.bin, Name: name, args: append([]string{"agent", "--hypervisor", "sim"}, flags...)}
 	c.all = append(c.all, p)
 	return p
-}
-
-func freeAddress(t testing.TB) string {
-	t.Helper()
-	address, err := harness.FreeAddress()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
 }
 
 // Data is the process's data directory.

@@ -15,7 +15,7 @@ import (
 // migratingHost starts a simulated host of 4 CPUs in zone a, which can migrate guests.
 func (c *Cluster) migratingHost(name, processor string) {
 	c.t.Helper()
-	_, port, _ := net.SplitHostPort(freeAddress(c.t))
+	_, port, _ := net.SplitHostPort(testkit.FreeAddress(c.t))
 	a := c.Agent(name, "--join", c.live().Address, "--token", c.Token("agent"), "--zone", "a", "--host-name", name,
 		"--sim-vcpus", "4", "--sim-cpu-models", processor, "--underlay", "127.0.0.1", "--migration-port", port)
 	a.Up()

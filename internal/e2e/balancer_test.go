@@ -41,12 +41,8 @@ def health(group):
 // let them, and also while Mica does not run.
 func TestLoadBalancers(t *testing.T) {
 	testkit.NeedProgram(t, "haproxy")
-	free, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	free.Close()
-	m, pem := real(t, "elb", "--listen-dns", free.LocalAddr().String()), testkit.Certificate(t, "web.test")
+	nameServer := testkit.FreeAddress(t)
+	m, pem := real(t, "elb", "--listen-dns", nameServer), testkit.Certificate(t, "web.test")
 	id := m.launch(t, m.ImportTiny(), m.withShell("InstanceMarketOptions.MarketType", "spot")...)
 	names := strings.Fields(m.Python(balanced + fmt.Sprintf("i, pem, front = %q, %q, %q", id, pem, m.Group("front", TCP(80), TCP(443), strings.Replace(TCP(5300), "tcp", "udp", 1))) + `
 secure = [{"CertificateArn": acm.import_certificate(Certificate=pem, PrivateKey=pem)["CertificateArn"]}]
@@ -66,7 +62,7 @@ print(app["DNSName"], net["DNSName"], node["NetworkInterfaceId"])`))
 		if got := m.sh(t, id, "wget -q -O- http://"+name); got != id {
 			t.Errorf("the guest gets %q from %s", got, name)
 		}
-		answer, err := dns.Exchange(new(dns.Msg).SetQuestion(name+".", dns.TypeA), free.LocalAddr().String())
+		answer, err := dns.Exchange(new(dns.Msg).SetQuestion(name+".", dns.TypeA), nameServer)
 		if err != nil || len(answer.Answer) != 2 {
 			t.Fatalf("%s: %v, %v", name, answer, err)
 		}

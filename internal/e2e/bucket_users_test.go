@@ -21,7 +21,7 @@ def logged(prefix):
 // TestDebianGuestUsesBuckets runs testdata/bucket_guest.py in a subnet whose only route is a gateway endpoint.
 func TestDebianGuestUsesBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "s3g", "--guest-resolvers", freeAddress(t))
+	m := real(t, "s3g", "--guest-resolvers", testkit.FreeAddress(t))
 	script, err := os.ReadFile("testdata/bucket_guest.py")
 	if err != nil {
 		t.Fatal(err)

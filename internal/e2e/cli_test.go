@@ -142,7 +142,7 @@ func idIn(body, element string) string {
 // TestEverydayCommands runs the instance commands in a simulated cloud. Each step uses the results of earlier steps.
 func TestEverydayCommands(t *testing.T) {
 	site := newImageSite(t)
-	m := Start(t, Options{Sim: true, Flags: append(site.Flags, "--sim-hosts", "2", "--sim-memory", "12G", "--cluster-listen", freeAddress(t))})
+	m := Start(t, Options{Sim: true, Flags: append(site.Flags, "--sim-hosts", "2", "--sim-memory", "12G", "--cluster-listen", testkit.FreeAddress(t))})
 	m.CLI("image", "alias", m.ImportTiny(), "--user", "alpine")
 	server := serverTerminal(t, m).withEchoSSH()
 	launchFromServer(t, m, server)

@@ -67,7 +67,7 @@ func TestGuestsSurviveOpeningTheClusterPort(t *testing.T) {
 	old := m.launchEchoClient(t, ami, echo.PrivateIP, "SubnetId", echo.Subnet)
 	m.waitForRounds(t, old, "1500")
 
-	m.CLI("token", "create", "--role", "agent", "--cluster-listen", address+":"+portOf(freeAddress(t)))
+	m.CLI("token", "create", "--role", "agent", "--cluster-listen", address+":"+portOf(testkit.FreeAddress(t)))
 	m.waitForRounds(t, old, "1500")
 	m.waitForRounds(t, m.launchEchoClient(t, ami, echo.PrivateIP, "SubnetId", echo.Subnet), "1450")
 	m.waitForRounds(t, old, "1500")

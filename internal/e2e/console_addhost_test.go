@@ -22,7 +22,7 @@ func (o *owner) addHost() {
 		return strings.Count(o.m.must("DescribeInstances", "Filter.1.Name", "instance-state-name", "Filter.1.Value.1", "running"), "<instanceId>")
 	}
 	before := running()
-	_, port, _ := net.SplitHostPort(freeAddress(o.t))
+	_, port, _ := net.SplitHostPort(testkit.FreeAddress(o.t))
 	o.open("Hosts")
 	o.Click("Add host")
 	o.Submit("Server address", "127.0.0.1", "Port", port)
@@ -79,7 +79,7 @@ func TestTokenOpensTheClusterPort(t *testing.T) {
 			t.Errorf("%v: got %v, %q; want %q", flags, err, out, want)
 		}
 	}
-	address := freeAddress(t)
+	address := testkit.FreeAddress(t)
 	refused("add --cluster-listen")
 	refused("already in use", "--cluster-listen", m.HTTP)
 	refused("no network interface", "--cluster-listen", "203.0.113.77")
@@ -109,7 +109,7 @@ func TestTokenOpensTheClusterPort(t *testing.T) {
 	}
 
 	token := strings.TrimSpace(m.CLI("token", "create", "--role", "agent", "--cluster-listen", address))
-	refused("already open", "--cluster-listen", freeAddress(t))
+	refused("already open", "--cluster-listen", testkit.FreeAddress(t))
 	m.Stop()
 	m.Up() // the port stays open without a flag
 	m.startAgent("agent", "--join", "https://"+address, "--token", token)

@@ -17,7 +17,7 @@ import (
 func (m *Mica) joinMigratingHost(cluster, name, processor string) {
 	m.t.Helper()
 	dir, token := filepath.Join(m.Dir, name), strings.TrimSpace(m.CLI("token", "create", "--role", "agent"))
-	_, port, _ := net.SplitHostPort(freeAddress(m.t))
+	_, port, _ := net.SplitHostPort(testkit.FreeAddress(m.t))
 	m.startProgram(exec.Command(m.Bin, "agent", "--join", "https://"+cluster, "--token", token, "--hypervisor", "sim", "--zone", "b",
 		"--host-name", name, "--data-dir", dir, "--run-dir", dir+"-run",
 		"--sim-vcpus", "4", "--sim-cpu-models", processor, "--underlay", "127.0.0.1", "--migration-port", port))
@@ -27,7 +27,7 @@ func (m *Mica) joinMigratingHost(cluster, name, processor string) {
 // TestConsoleRebalancing sets a zone's CPU model, and lets rebalancing move a guest between two different processors.
 func TestConsoleRebalancing(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	cluster := freeAddress(t)
+	cluster := testkit.FreeAddress(t)
 	m := Start(t, Options{Sim: true, Flags: []string{"--sim-hosts", "1", "--cluster-listen", cluster}})
 	m.joinMigratingHost(cluster, "icelake", "Icelake-Server")
 	m.joinMigratingHost(cluster, "haswell", "Haswell")

@@ -36,7 +36,7 @@ func (b *Browser) did(action, tool string) (code string) {
 // that the console shows for a click do the same.
 func TestConsoleTools(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
-	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", freeAddress(t)}})
+	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", testkit.FreeAddress(t)}})
 	m.ImportTiny()
 	const name = markup + ` it's "${a}" `
 	for size := 4; size <= 11; size++ {

@@ -98,7 +98,7 @@ func Start(t testing.TB, opt Options) *Mica {
 	if err := os.Chmod(dir, 0o711); err != nil {
 		t.Fatal(err)
 	}
-	m := &Mica{t: t, opt: opt, Dir: dir, Bin: bin, HTTP: freeAddress(t), HTTPS: freeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
+	m := &Mica{t: t, opt: opt, Dir: dir, Bin: bin, HTTP: testkit.FreeAddress(t), HTTPS: testkit.FreeAddress(t), Extra: map[string]string{}, Keys: Keys{Account, AccessKey, SecretKey}}
 	if !opt.Sim {
 		m.claimHost()
 	}
@@ -116,15 +116,6 @@ func Start(t testing.TB, opt Options) *Mica {
 	})
 	m.Up()
 	return m
-}
-
-func freeAddress(t testing.TB) string {
-	t.Helper()
-	address, err := harness.FreeAddress()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
 }
 
 // common are the flags that every subcommand takes.

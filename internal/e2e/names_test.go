@@ -32,7 +32,7 @@ def record(zone, name, kind, value=None, **more):
 // nameFlags starts Pebble, and returns the settings of a cloud that gets certificates from it, and the DNS listener's address.
 // The listener is also the only resolver of Pebble, of the guests and of `mica doctor`.
 func nameFlags(t *testing.T) (flags []string, listener string, ca *testkit.Pebble) {
-	listener = freeAddress(t)
+	listener = testkit.FreeAddress(t)
 	ca = testkit.StartPebble(t, listener)
 	return []string{
 		"--listen-dns", listener, "--guest-resolvers", listener, "--dns-domain", "cloud.test",

@@ -142,7 +142,7 @@ func serveLoopbackNames(t *testing.T) (address string) {
 func TestCertificateByACME(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "pebble")
-	m, dir, directory, management := Start(t, Options{Sim: true}), t.TempDir(), freeAddress(t), freeAddress(t)
+	m, dir, directory, management := Start(t, Options{Sim: true}), t.TempDir(), testkit.FreeAddress(t), testkit.FreeAddress(t)
 	pebbleCert := writePrivateFile(t, filepath.Join(dir, "pebble.pem"), testkit.Certificate(t, "localhost"))
 	flags := []string{"--server-name", "cloud.test", "--acme-name", "cloud.test", "--acme-accept-terms", "--acme-email", "me@cloud.test",
 		"--acme-directory", "https://localhost:" + portOf(directory) + "/dir", "--acme-ca", pebbleCert}
@@ -201,7 +201,7 @@ func (m *Mica) startNginx(t *testing.T, address, certificate string) {
 func TestBehindNginx(t *testing.T) {
 	testkit.Long(t, testkit.GroupConsole)
 	testkit.NeedProgram(t, "nginx")
-	address := freeAddress(t)
+	address := testkit.FreeAddress(t)
 	public := "https://cloud.example.org:" + portOf(address)
 	certificate := writePrivateFile(t, filepath.Join(t.TempDir(), "proxy.pem"), testkit.Certificate(t, "cloud.example.org"))
 	m := Start(t, Options{Sim: true, Flags: []string{"--public-url", public + "/", "--trusted-proxy", "127.0.0.1", "--tls-ca", certificate}})
@@ -275,7 +275,7 @@ func (m *Mica) checkProxiedPolicy(t *testing.T) {
 
 // TestProxyIsDown checks that commands on the server do not use the public URL, where nothing listens here.
 func TestProxyIsDown(t *testing.T) {
-	m := Start(t, Options{Sim: true, Flags: []string{"--public-url", "https://" + freeAddress(t), "--trusted-proxy", "127.0.0.1"}})
+	m := Start(t, Options{Sim: true, Flags: []string{"--public-url", "https://" + testkit.FreeAddress(t), "--trusted-proxy", "127.0.0.1"}})
 	m.CLI("ls")
 }
 

@@ -8,12 +8,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
 )
 
 // TestPlantedSecrets: secrets are in no file of a server but the key file's, in no backup, no log and no program's arguments, and
 // are good after a restart.
 func TestPlantedSecrets(t *testing.T) {
-	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", freeAddress(t)}})
+	m := Start(t, Options{Sim: true, Flags: []string{"--cluster-listen", testkit.FreeAddress(t)}})
 	m.Extra["AMI"] = m.ImportTiny()
 	planted := strings.Fields(m.Python(`ami = "` + m.Extra["AMI"] + `"
 iam, ssm, events = [boto3.client(s, endpoint_url=os.environ["MICA_ENDPOINT"]) for s in ("iam", "ssm", "events")]

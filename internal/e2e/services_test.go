@@ -22,8 +22,8 @@ import (
 // adds an action adds its command to testdata/services.txt.
 func TestEveryServiceByCLI(t *testing.T) {
 	testkit.NotShort(t)
-	ca := "https://" + freeAddress(t) // it is not contacted, because the requested certificate gets no validation record
-	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", freeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
+	ca := "https://" + testkit.FreeAddress(t) // it is not contacted, because the requested certificate gets no validation record
+	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
 	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
 	block := bytes.Repeat([]byte{7}, 512<<10)
 	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {

@@ -2,12 +2,9 @@ package harness
 
 import (
 	"fmt"
-	"math/rand/v2"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
-	"sync"
 	"syscall"
 	"time"
 )
@@ -99,23 +96,4 @@ func (p *Process) End(sig syscall.Signal, limit time.Duration) error {
 func Tail(log string, n int) string {
 	b, _ := os.ReadFile(log)
 	return string(b[max(0, len(b)-n):])
-}
-
-// given are the ports that FreeAddress has returned. Their servers may not have started yet, or may be down for a while.
-var given sync.Map
-
-// FreeAddress returns a local address that nobody listens on. Its port is below the range from which the
-// kernel takes ports for clients, so no connection can take it first.
-func FreeAddress() (address string, err error) {
-	for range 1000 {
-		address = fmt.Sprint("127.0.0.1:", 12_000+rand.N(20_000))
-		if _, had := given.LoadOrStore(address, true); had {
-			continue
-		}
-		var l net.Listener
-		if l, err = net.Listen("tcp", address); err == nil {
-			return address, l.Close()
-		}
-	}
-	return "", fmt.Errorf("no port is free: %w", err)
 }

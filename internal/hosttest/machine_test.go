@@ -60,8 +60,7 @@ func (m *machine) create(t *testing.T) {
 	var err error
 	_, m.Key, err = ed25519.GenerateKey(nil)
 	check(t, err)
-	m.Address, err = harness.FreeAddress()
-	check(t, err)
+	m.Address = testkit.FreeAddress(t)
 	m.writeLogin(t)
 	m.Nested = nestedKVM(t)
 }

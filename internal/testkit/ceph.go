@@ -3,7 +3,6 @@ package testkit
 import (
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,13 +22,8 @@ func Ceph(t testing.TB, address string) (config string, start func()) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = l.Close()
 	const fsid, osd = "7f1c6f0e-5b0a-4c57-9d3e-000000000001", "7f1c6f0e-5b0a-4c57-9d3e-000000000002"
-	config, monitor := filepath.Join(dir, "ceph.conf"), fmt.Sprintf("[v2:%s:%d]", address, l.Addr().(*net.TCPAddr).Port)
+	config, monitor := filepath.Join(dir, "ceph.conf"), fmt.Sprintf("[v2:%s:%d]", address, FreePort(t))
 	if err := os.WriteFile(config, fmt.Appendf(nil, cephConf, dir, fsid, monitor, address), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,6 @@ import (
 	"crypto/x509"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -27,7 +26,7 @@ func StartPebble(t testing.TB, dnsServer string) *Pebble {
 	t.Helper()
 	NeedProgram(t, "pebble")
 	dir, own := t.TempDir(), Certificate(t, "localhost")
-	ports := freePorts(t, 2)
+	ports := []int{FreePort(t), FreePort(t)}
 	p := &Pebble{Directory: fmt.Sprintf("https://localhost:%d/dir", ports[0]), CAFile: filepath.Join(dir, "pebble.pem"), Roots: x509.NewCertPool()}
 	config := fmt.Sprintf(`{"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
 		"certificate": %q, "privateKey": %[3]q, "domainBlocklist": ["blocked.test"]}}`, ports[0], ports[1], p.CAFile)
@@ -58,16 +57,4 @@ func StartPebble(t testing.TB, dnsServer string) *Pebble {
 		return get(p.Directory) != nil && p.Roots.AppendCertsFromPEM(get(fmt.Sprintf("https://localhost:%d/roots/0", ports[1])))
 	})
 	return p
-}
-
-func freePorts(t testing.TB, n int) (ports []int) {
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer l.Close()
-		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
-	}
-	return ports
 }
