@@ -94,6 +94,7 @@ func TestRole(t *testing.T) {
 // TestRoleWithBotocore: Amazon's own client finds the credentials, and the reason why there are none.
 func TestRoleWithBotocore(t *testing.T) {
 	testkit.NeedProgram(t, "aws")
+	t.Setenv("AWS_EC2_METADATA_DISABLED", "false") // the client gets the address of the test's server
 	for want, granted := range map[string]bool{"deploy ASIAEXAMPLE secret token": true, "AssumeRoleUnauthorizedAccess": false} {
 		s := roleServer(t, time.Now, func(string) (*agentpb.RoleCredentials, error) {
 			if !granted {
