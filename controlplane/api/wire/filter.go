@@ -31,28 +31,19 @@ type FilterTable[R any] struct {
 // nothing. No filters match all.
 //
 //go:noinline
-func (t FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
-	if len(filters) > MaxFilters {
-		return nil, apierr.New("FilterLimitExceeded", "The request has %d filters; the limit is %d.", len(filters), MaxFilters)
+func (t *FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
+	parsed, err := parseFilters(filters, func(name string) bool { return t.Fields[name] != nil }, t.Tags != nil)
+	if err != nil {
+		return nil, err
 	}
-	conds := make([]func(R) bool, 0, len(filters))
-	for _, f := range filters {
-		if f == nil || f.Name == nil {
-			return nil, invalidFilter("null")
-		}
-		if len(f.Values) > MaxFilterValues {
-			return nil, apierr.New("FilterLimitExceeded", "The filter '%s' has %d values; the limit is %d.",
-				apierr.Clip(*f.Name), len(f.Values), MaxFilterValues)
-		}
-		cond, err := t.condition(*f.Name, newPatterns(f.Values))
-		if err != nil {
-			return nil, err
-		}
-		conds = append(conds, cond)
+
+	fields, tags := make([]func(R) []string, len(parsed)), t.Tags
+	for i := range parsed {
+		fields[i] = t.Fields[parsed[i].name]
 	}
 	return func(row R) bool {
-		for _, cond := range conds {
-			if !cond(row) {
+		for i, field := range fields {
+			if f := &parsed[i]; field != nil && !f.matchAny(field(row)) || field == nil && !f.matchTags(tags(row)) {
 				return false
 			}
 		}
@@ -60,38 +51,54 @@ func (t FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 	}, nil
 }
 
-//go:noinline
-func (t FilterTable[R]) condition(name string, p patterns) (func(R) bool, error) {
-	if field := t.Fields[name]; field != nil {
-		return func(row R) bool { return p.matchAny(field(row)) }, nil
+// filter is a request's filter with its parsed values.
+type filter struct {
+	name string
+	patterns
+}
+
+// parseFilters checks the limits and the names of a request's filters.
+func parseFilters(filters []*gen.Filter, isField func(name string) bool, hasTags bool) ([]filter, error) {
+	if len(filters) > MaxFilters {
+		return nil, apierr.New("FilterLimitExceeded", "The request has %d filters; the limit is %d.", len(filters), MaxFilters)
 	}
-	if t.Tags == nil {
-		return nil, invalidFilter(name)
+
+	parsed := make([]filter, 0, len(filters))
+	for _, f := range filters {
+		if f == nil || f.Name == nil {
+			return nil, invalidFilter("null")
+		}
+		name := *f.Name
+		if len(f.Values) > MaxFilterValues {
+			return nil, apierr.New("FilterLimitExceeded", "The filter '%s' has %d values; the limit is %d.",
+				apierr.Clip(name), len(f.Values), MaxFilterValues)
+		}
+		if !isField(name) && !(hasTags && isTagFilter(name)) {
+			return nil, invalidFilter(name)
+		}
+		parsed = append(parsed, filter{name, newPatterns(f.Values)})
 	}
-	if key, ok := strings.CutPrefix(name, "tag:"); ok && key != "" {
-		return func(row R) bool { v, ok := t.Tags(row)[key]; return ok && p.match(v) }, nil
+	return parsed, nil
+}
+
+func isTagFilter(name string) bool {
+	key, named := strings.CutPrefix(name, "tag:")
+	return named && key != "" || name == "tag-key" || name == "tag-value"
+}
+
+// matchTags reports whether a row's tags match a tag filter.
+func (f *filter) matchTags(tags map[string]string) bool {
+	if key, named := strings.CutPrefix(f.name, "tag:"); named {
+		value, ok := tags[key]
+		return ok && f.match(value)
 	}
-	switch name {
-	case "tag-key":
-		return func(row R) bool {
-			for k := range t.Tags(row) {
-				if p.match(k) {
-					return true
-				}
-			}
-			return false
-		}, nil
-	case "tag-value":
-		return func(row R) bool {
-			for _, v := range t.Tags(row) {
-				if p.match(v) {
-					return true
-				}
-			}
-			return false
-		}, nil
+
+	for key, value := range tags {
+		if f.name == "tag-key" && f.match(key) || f.name == "tag-value" && f.match(value) {
+			return true
+		}
 	}
-	return nil, invalidFilter(name)
+	return false
 }
 
 func invalidFilter(name string) error {
