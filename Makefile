@@ -11,10 +11,12 @@ VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 
 export CGO_ENABLED = 0
-# Every go command gets the same flags, so all share one build cache, also between clones. The linker would drop DWARF anyway.
-export GOFLAGS := $(sort $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false)
-# Go's tools take less CPU time if they collect garbage less often. The tests do not get this setting.
-TOOL = env GOGC=400 GOMEMLIMIT=1500MiB $(GO)
+export GOFLAGS := $(shell GO=$(GO) deploy/go-flags.sh)
+# Go's tools take less CPU time if they collect garbage only near a memory limit. The tests do not get this setting.
+TOOL = env GOGC=off GOMEMLIMIT=1500MiB $(GO)
+# On a small machine, one thread for each compiler is cheaper, and there are enough packages to keep the cores busy.
+CORES := $(shell nproc)
+BUILD = $(if $(filter 2 3 4,$(CORES)),env GOMAXPROCS=1) $(TOOL) build -p $(CORES)
 
 .DEFAULT_GOAL := help
 .PHONY: help build check test test-long test-status test-ci test-short test-host test-ready node host guests bench soak soak-all soak-host fuzz mutants demo demo-down generate update-models update-keys docs dist clean console-shots
@@ -26,7 +28,7 @@ build: bin/mica ## build the static binary, bin/mica
 
 .PHONY: bin/mica
 bin/mica:
-	deploy/timed.sh build $(TOOL) build $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
+	deploy/timed.sh build $(BUILD) $(BUILD_FLAGS) -ldflags '$(LDFLAGS)' -o $@ ./cmd/mica
 
 check: node ## run gofmt, go vet and staticcheck; check the import rules and the console's types and bundle
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi

@@ -15,7 +15,7 @@ import (
 const BinaryVariable = "MICA_TEST_BINARY"
 
 // CompilerEnv trades memory for CPU time in Go's tools, like TOOL in the Makefile.
-var CompilerEnv = []string{"GOGC=400", "GOMEMLIMIT=1500MiB"}
+var CompilerEnv = []string{"GOGC=off", "GOMEMLIMIT=1500MiB"}
 
 // Build writes mica to a path. It is static, as it is released. Leaving out DWARF halves the time to link.
 func Build(ctx context.Context, path string) error {
