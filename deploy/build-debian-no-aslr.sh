@@ -5,7 +5,7 @@
 #
 # QEMU's emulator translates a shared library again for each address at which a process maps it. Without address space
 # randomization, the guest therefore boots much faster, but it is also easier to attack. It saves more time by doing without
-# CPU mitigations, cryptographic self-tests and kernel messages on the screen.
+# other hardening, self-tests, services that no test uses, kernel messages on the screen, and RSA and DSA host keys.
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 out=$(readlink -f "${1:?usage: build-debian-no-aslr.sh OUT.qcow2}")
@@ -16,11 +16,21 @@ cd "$work"
 
 qemu-img convert -O raw "$source" disk.raw
 root="disk.raw?offset=$((128 << 20))"
-menu() { debugfs -R 'cat /boot/grub/grub.cfg' "$root" 2> /dev/null; }
-menu | sed '/^ *linux /s/ console=tty0/ norandmaps mitigations=off cryptomgr.notests/' > grub.cfg
-printf '%s\n' 'cd /boot/grub' 'rm grub.cfg' 'write grub.cfg grub.cfg' | debugfs -w -f - "$root" > log 2>&1
+kernel='norandmaps mitigations=off cryptomgr.notests nokaslr rodata=off init_on_alloc=0 no5lvl clearcpuid=erms'
+for unit in e2scrub_reap.service modprobe@{configfs,drm,fuse,efi_pstore}.service systemd-binfmt.service getty@tty1.service \
+    {dev-hugepages,dev-mqueue,sys-kernel-debug,sys-kernel-tracing}.mount {apt-daily,apt-daily-upgrade,dpkg-db-backup,e2scrub_all,fstrim}.timer; do
+    kernel+=" systemd.mask=$unit"
+done
+show() { debugfs -R "cat $1" "$root" 2> /dev/null; }
+show /boot/grub/grub.cfg | sed "/^ *linux /s/ console=tty0/ $kernel/" > grub.cfg
+echo 'ssh_genkeytypes: [ecdsa, ed25519]' > 90-tests.cfg
+printf '%s\n' 'cd /boot/grub' 'rm grub.cfg' 'write grub.cfg grub.cfg' 'cd /etc/cloud/cloud.cfg.d' 'write 90-tests.cfg 90-tests.cfg' |
+    debugfs -w -f - "$root" > log 2>&1
 # debugfs exits with 0 even if a command fails.
-if [[ $(menu) != *norandmaps* ]]; then echo "build-debian-no-aslr: cannot change grub.cfg: $(cat log)" >&2; exit 1; fi
+if [[ $(show /boot/grub/grub.cfg) != *norandmaps* || -z $(show /etc/cloud/cloud.cfg.d/90-tests.cfg) ]]; then
+    echo "build-debian-no-aslr: cannot change the image: $(cat log)" >&2
+    exit 1
+fi
 
 qemu-img convert -f raw -O qcow2 disk.raw disk.qcow2
 chmod 644 disk.qcow2
