@@ -21,7 +21,7 @@ def logged(prefix):
 // TestDebianGuestUsesBuckets runs testdata/bucket_guest.py in a subnet whose only route is a gateway endpoint.
 func TestDebianGuestUsesBuckets(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
-	m := real(t, "s3g", "--guest-resolvers", testkit.FreeAddress(t))
+	m := withSavedDebian(t, "s3g", "--guest-resolvers", testkit.FreeAddress(t))
 	script, err := os.ReadFile("testdata/bucket_guest.py")
 	if err != nil {
 		t.Fatal(err)
@@ -38,8 +38,7 @@ table = ec2.describe_route_tables(Filters=[{"Name": "vpc-id", "Values": [vpc]}])
 ec2.create_vpc_endpoint(VpcId=vpc, ServiceName="com.amazonaws.` + Region + `.s3", RouteTableIds=[table],
     PolicyDocument=json.dumps({"Statement": {"Effect": "Allow", "Principal": "*", "Action": "s3:*", "Resource": "arn:aws:s3:::files/*"}}))
 print(ec2.create_subnet(VpcId=vpc, CidrBlock="10.9.0.0/24", AvailabilityZone="` + Region + `a")["Subnet"]["SubnetId"])`)
-	id := m.Run("--image-id", m.ImportDebian(), "--instance-type", "t2.small", "--iam-instance-profile", "Name=web",
-		"--subnet-id", strings.TrimSpace(subnet), "--user-data", string(script))
+	id := m.run("--iam-instance-profile", "Name=web", "--subnet-id", strings.TrimSpace(subnet), "--user-data", string(script))
 	if got := m.WaitConsole(id, "MICA-TEST: buckets (.*) end", 5*patience)[1]; got != "ok" {
 		t.Fatal(got)
 	}

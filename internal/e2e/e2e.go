@@ -43,6 +43,8 @@ type Options struct {
 	Flags  []string // further ones
 	// DefaultPool keeps the default pool of public addresses. Only one test with real guests may set it.
 	DefaultPool bool
+	// BeforeUp can create the data directory before the first start.
+	BeforeUp func(dataDir string)
 }
 
 // Mica is a running `mica up` with its own directories, ports and names.
@@ -114,6 +116,9 @@ func Start(t testing.TB, opt Options) *Mica {
 		}
 		os.RemoveAll(dir)
 	})
+	if opt.BeforeUp != nil {
+		opt.BeforeUp(filepath.Join(dir, "data"))
+	}
 	m.Up()
 	return m
 }

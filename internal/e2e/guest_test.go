@@ -20,9 +20,14 @@ import (
 // real starts a Mica with real guests; prefix is the test's own, short and unique.
 func real(t *testing.T, prefix string, flags ...string) *Mica {
 	t.Helper()
+	return Start(t, realOptions(t, prefix, flags...))
+}
+
+func realOptions(t *testing.T, prefix string, flags ...string) Options {
+	t.Helper()
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "virsh", "qemu-system-x86_64", "ipset", "iptables", "ebtables", "/usr/bin/aws")
-	return Start(t, Options{Prefix: prefix, Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)})
+	return Options{Prefix: prefix, Flags: append([]string{"--accel", guestimg.Accel(t)}, flags...)}
 }
 
 // ssh returns a call of ssh into a guest as Debian's user.

@@ -51,10 +51,11 @@ func (m *Mica) managedProfile() string {
 func TestSystemsManager(t *testing.T) {
 	testkit.Long(t, testkit.GroupDebian)
 	plugin := testkit.SessionPlugin(t)
-	m := real(t, "ssm")
-	launch := []string{m.managedProfile(), "--subnet-id", m.segment("10.9.0.0/16", "10.9.0.0/24").subnet, "--instance-type", "t3.micro"}
-	id := m.Run(append(launch, "--image-id", m.ImportDebian(), "--user-data", "#cloud-config\nssh_genkeytypes: [ed25519]\n")...)
-	tiny := m.Run(append(launch, "--image-id", m.ImportTiny())...)
+	debian := withSavedDebian(t, "ssm")
+	m := debian.Mica
+	launch := []string{m.managedProfile(), "--subnet-id", m.segment("10.9.0.0/16", "10.9.0.0/24").subnet}
+	id := debian.run(launch...)
+	tiny := m.Run(append(launch, "--image-id", m.ImportTiny(), "--instance-type", "t3.micro")...)
 	testkit.Wait(t, patience, "the advice for a guest without the agent", func() bool {
 		out, _ := m.tryCLI("exec", tiny, "--", "true")
 		return strings.Contains(out, "Install the package qemu-guest-agent")
