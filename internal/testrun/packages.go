@@ -54,10 +54,12 @@ func listPackages(root string, patterns ...string) (packages []goPackage, _ erro
 	return packages, nil
 }
 
-// slowest are the packages that take minutes. They start first, so that the run does not end with one of them and an idle CPU.
+// slowest are the packages that take minutes, or that mostly wait. They start first, so that the run does not end with one of them and an idle CPU.
 var slowest = []string{
-	"internal/e2e", "internal/clustertest", "hostagent/hypervisor/libvirt", "netplane/kernel", "internal/labtest",
-	"internal/backuptest", "internal/doctest", "imagestore",
+	"internal/e2e", "netplane/kernel", "hostagent/hypervisor/libvirt", "internal/clustertest", "internal/labtest",
+	"internal/backuptest", "internal/doctest", "hostagent/balancer", "hostagent/boot", "imagestore", "internal/bench",
+	"controlplane/services/conformance", "controlplane/services/ec2", "internal/ruleconformance", "hostagent/hypervisor/accel",
+	"hostagent/dhcp",
 }
 
 func slowestFirst(packages []string) []string {
