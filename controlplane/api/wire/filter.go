@@ -51,19 +51,19 @@ func (t *FilterTable[R]) Compile(filters []*gen.Filter) (func(R) bool, error) {
 	}, nil
 }
 
-// filter is a request's filter with its parsed values.
-type filter struct {
+// parsedFilter is a request's filter with its parsed values.
+type parsedFilter struct {
 	name string
 	patterns
 }
 
 // parseFilters checks the limits and the names of a request's filters.
-func parseFilters(filters []*gen.Filter, isField func(name string) bool, hasTags bool) ([]filter, error) {
+func parseFilters(filters []*gen.Filter, isField func(name string) bool, hasTags bool) ([]parsedFilter, error) {
 	if len(filters) > MaxFilters {
 		return nil, apierr.New("FilterLimitExceeded", "The request has %d filters; the limit is %d.", len(filters), MaxFilters)
 	}
 
-	parsed := make([]filter, 0, len(filters))
+	parsed := make([]parsedFilter, 0, len(filters))
 	for _, f := range filters {
 		if f == nil || f.Name == nil {
 			return nil, invalidFilter("null")
@@ -76,7 +76,7 @@ func parseFilters(filters []*gen.Filter, isField func(name string) bool, hasTags
 		if !isField(name) && !(hasTags && isTagFilter(name)) {
 			return nil, invalidFilter(name)
 		}
-		parsed = append(parsed, filter{name, newPatterns(f.Values)})
+		parsed = append(parsed, parsedFilter{name, newPatterns(f.Values)})
 	}
 	return parsed, nil
 }
@@ -87,7 +87,7 @@ func isTagFilter(name string) bool {
 }
 
 // matchTags reports whether a row's tags match a tag filter.
-func (f *filter) matchTags(tags map[string]string) bool {
+func (f *parsedFilter) matchTags(tags map[string]string) bool {
 	if key, named := strings.CutPrefix(f.name, "tag:"); named {
 		value, ok := tags[key]
 		return ok && f.match(value)
