@@ -45,7 +45,7 @@ func TinyARM64(t testing.TB) string {
 }
 
 // Debian returns the path of a Debian qcow2 image, 2 GiB, with cloud-init and an SSH
-// server. Its kernel does not randomize addresses, which makes emulation much faster.
+// server. It is tuned for emulation (deploy/build-debian-no-aslr.sh).
 // The image is shared: boot an overlay of it, never itself.
 func Debian(t testing.TB) string {
 	t.Helper()
