@@ -24,6 +24,10 @@ import (
 
 const qemu = "qemu-system-x86_64"
 
+// niceness gives the machine a whole core while other tests run. With less, a guest under emulated KVM spends all its time in
+// timer interrupts and never boots.
+const niceness = "-10"
+
 // The files of a machine, in its directory.
 const (
 	rootDisk     = "root.qcow2"
@@ -85,15 +89,17 @@ func (m *machine) start(t *testing.T) {
 	log, err := os.OpenFile(m.path(qemuLog), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	check(t, err)
 	defer log.Close()
-	cmd := exec.Command(qemu, m.arguments(t)...)
+	cmd := exec.Command("nice", append([]string{"-n", niceness, qemu}, m.arguments(t)...)...)
 	cmd.Stdout, cmd.Stderr = log, log
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	if m.keep {
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	if !m.keep {
+		cmd.SysProcAttr.Pdeathsig = syscall.SIGKILL
 	}
 	m.BootStart = len(m.console())
 	check(t, cmd.Start())
 	m.PID = cmd.Process.Pid
+	// Some kernels share the CPU among sessions first. The others do not have this file.
+	_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", m.PID), []byte(niceness), 0)
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
 	// A new process has no command line for a moment. awaitBoot reports a QEMU that ended.
