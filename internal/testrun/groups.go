@@ -43,11 +43,12 @@ var groups = []group{
 	{
 		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
 		typical: 6 * time.Minute,
-		prepare: []string{"deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
+		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
 	},
 	{
 		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",
 		typical: time.Minute,
+		prepare: []string{install + "long-network"},
 	},
 	{
 		name: testkit.GroupHardware, about: "ISOs, OVAs, arm64, LANs, CPU models, dedicated cores and rebalancing",
