@@ -26,14 +26,9 @@ func NewLibvirtd(t testing.TB) *Libvirtd {
 	t.Helper()
 	NeedRoot(t)
 	NeedProgram(t, "unshare", "nsenter", "libvirtd", "virtlogd")
-	dir, err := os.MkdirTemp("", "mt-lv")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	dir := GuestDir(t, "mt-lv", func(abandoned string) { (&Libvirtd{t: t, dir: abandoned}).killGuests() })
 	d := &Libvirtd{t: t, dir: dir}
 	script := `set -e
-chmod 0711 "$1"
 mkdir "$1/run" "$1/lib" "$1/etc"
 cp -a /etc/libvirt/. "$1/etc"
 mount --bind "$1/run" /run/libvirt

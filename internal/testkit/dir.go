@@ -1,0 +1,55 @@
+package testkit
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+)
+
+// GuestDir returns a temporary directory that QEMU's user can enter, and removes it when the test ends.
+//
+// Guests outlive a test that is interrupted. GuestDir therefore first removes the directories with the same prefix that no
+// running test uses, after it has called stopGuests for each.
+func GuestDir(t testing.TB, prefix string, stopGuests func(dir string)) string {
+	t.Helper()
+	// Without this lock, another process could find the new directory before it is locked.
+	parent, err := lockDir(os.TempDir(), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer parent.Close()
+
+	others, _ := filepath.Glob(filepath.Join(os.TempDir(), prefix+"[0-9]*"))
+	for _, dir := range others {
+		if lock, err := lockDir(dir, syscall.LOCK_NB); err == nil {
+			stopGuests(dir)
+			_, _ = os.RemoveAll(dir), lock.Close()
+		}
+	}
+
+	dir, err := os.MkdirTemp("", prefix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	lock, err := lockDir(dir, 0)
+	t.Cleanup(func() { _, _ = os.RemoveAll(dir), lock.Close() })
+	if err = errors.Join(err, os.Chmod(dir, 0o711)); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// lockDir locks a directory until the returned file is closed or the process ends.
+func lockDir(dir string, flags int) (*os.File, error) {
+	f, err := os.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|flags); err != nil {
+		f.Close()
+		return nil, err
+	}
+	return f, nil
+}
