@@ -6,10 +6,11 @@ PACKAGES    ?= ./...
 # Packages or long tests that run at once. Many tests wait, so three keep two cores busy; more only slow emulated guests down.
 TEST_P      ?= 3
 TEST_FLAGS  ?=
-TESTRUN      = $(GO) run ./internal/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$(TEST_FLAGS)"
+TESTRUN      = $(GO) run ./internal/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
 VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 
+export TEST_FLAGS
 export CGO_ENABLED = 0
 export GOFLAGS := $(shell GO=$(GO) deploy/go-flags.sh)
 # Go's tools take less CPU time if they collect garbage only near a memory limit. The tests do not get this setting.
@@ -62,7 +63,7 @@ test: test-ready ## (root) run all tests except the long ones, with real guests
 test-long: $(if $(GROUP)$(TESTS)$(MINUTES),test-ready) ## (root) run the long tests that have waited longest: MINUTES=n, GROUP="lab storage", GROUP=all or TESTS=NAME
 	set -f; $(TESTRUN) long $(GROUP) $(TESTS)
 
-test-status: ## show each long test's last result and commit on this machine
+test-status: ## show each long test's last result and commit on this machine; takes GROUP and TESTS
 	@set -f; $(TESTRUN) status $(GROUP) $(TESTS)
 
 test-ci: test-ready

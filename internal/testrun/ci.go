@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,7 +27,7 @@ func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Durati
 	affected := r.catalog.affectedBy(changed, parseRules(selectionText))
 	order := rec.longestWaiting(r.catalog, commitNumber())
 	q := rec.ciQueue(order, r.catalog.required(changed), affected, limit)
-	err = r.drain(ctx, q)
+	err = errors.Join(r.drain(ctx, q), r.noteResults(r.catalog))
 
 	omitted := affected.where(func(t longTest) bool { return !slices.Contains(q.started, t) })
 	r.report.notes = append(r.report.notes, fmt.Sprintf("The change affects %d long tests, and %d of them did not run.", len(affected), len(omitted)))

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,7 +25,23 @@ func (r *runner) long(ctx context.Context, tests catalog, limit time.Duration) e
 		slow := func(t longTest) bool { return rec.estimate(t) > maxBatch }
 		tests = append(tests.where(slow), tests.where(func(t longTest) bool { return !slow(t) })...)
 	}
-	return r.drain(ctx, &queue{record: rec, waiting: rec.batches(tests), limit: limit})
+	q := &queue{record: rec, waiting: rec.batches(tests), limit: limit}
+	err = errors.Join(r.drain(ctx, q), r.noteResults(tests))
+
+	if left := tests.where(func(t longTest) bool { return !slices.Contains(q.started, t) }); len(left) > 0 {
+		shortest := slices.MinFunc(left, func(a, b longTest) int { return cmp.Compare(rec.estimate(a), rec.estimate(b)) })
+		r.report.notes = append(r.report.notes, fmt.Sprintf(
+			"Not started: %d of %d tests. The shortest needs about %v. To continue, repeat the command with MINUTES=n.",
+			len(left), len(tests), rec.estimate(shortest).Round(time.Second)))
+	}
+	return err
+}
+
+// noteResults adds the recorded results of some tests to the report.
+func (r *runner) noteResults(tests catalog) error {
+	rec, err := readRecord(r.recordFile)
+	r.report.notes = append(r.report.notes, rec.summary(tests)+"\n`make test-status` lists them.")
+	return err
 }
 
 // drain runs a queue's batches on r.parallel workers. After an error it only waits for the running batches.
@@ -56,11 +73,7 @@ func (r *runner) drain(ctx context.Context, q *queue) (err error) {
 		running = slices.DeleteFunc(running, func(b *batch) bool { return b == f.batch })
 		err = errors.Join(err, f.err)
 	}
-	err = errors.Join(err, r.repeatFailures(ctx))
-
-	rec, readErr := readRecord(r.recordFile)
-	r.report.notes = append(r.report.notes, rec.summary(r.catalog)+"\n`make test-status` lists them, and `make test-long MINUTES=n` continues.")
-	return errors.Join(err, readErr)
+	return errors.Join(err, r.repeatFailures(ctx))
 }
 
 // runLong runs a batch's job. With the race detector it compiles first, because the job itself would use only one core for that.

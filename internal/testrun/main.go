@@ -17,10 +17,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"slices"
-	"strings"
 	"syscall"
-	"time"
 
 	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
@@ -29,7 +26,7 @@ import (
 var (
 	parallel = flag.Uint("p", 3, "number of packages or long tests to run at once")
 	goFlags  = flag.String("flags", "", "extra flags for go test")
-	minutes  = flag.Uint("minutes", 0, "time limit for long tests")
+	minutes  = flag.String("minutes", "0", "time limit for long tests")
 	binary   = flag.String("mica", "", "the mica binary for the tests; without it, each package builds its own")
 )
 
@@ -49,6 +46,10 @@ func run(ctx context.Context, args []string) error {
 	if len(args) == 0 {
 		return errUsage
 	}
+	limit, err := parseMinutes(*minutes)
+	if err != nil {
+		return err
+	}
 	packages, err := listPackages("", "./...")
 	if err != nil {
 		return err
@@ -58,7 +59,6 @@ func run(ctx context.Context, args []string) error {
 		return err
 	}
 
-	limit := time.Duration(*minutes) * time.Minute
 	switch command, args := args[0], args[1:]; command {
 	case "test":
 		if len(args) > 0 {
@@ -75,11 +75,9 @@ func run(ctx context.Context, args []string) error {
 			return err
 		}
 		tests, err := r.catalog.selected(args)
-		if command == "long" && len(args) == 0 && limit == 0 {
-			err = errors.New("specify what to run: make test-long MINUTES=n, GROUP=NAME, GROUP=all or TESTS=NAME")
-		}
-		if err != nil {
+		if err != nil || command == "long" && len(args) == 0 && limit == 0 {
 			listGroups(r.out, r.catalog, rec)
+			fmt.Fprintln(r.out, "To run some: make test-long MINUTES=n, GROUP=NAME, GROUP=all or TESTS=NAME")
 			return err
 		}
 
@@ -89,16 +87,6 @@ func run(ctx context.Context, args []string) error {
 		return r.session(ctx, func() error { return r.long(ctx, tests, limit) })
 	}
 	return errUsage
-}
-
-// selected returns the tests that match any of the selectors, or all tests if there are no selectors.
-func (c catalog) selected(selectors []string) (catalog, error) {
-	for _, s := range selectors {
-		if !slices.ContainsFunc(c, func(t longTest) bool { return t.matches(s) }) {
-			return nil, fmt.Errorf("%q matches no group or long test; `make test-status` lists the tests", s)
-		}
-	}
-	return c.where(func(t longTest) bool { return len(selectors) == 0 || slices.ContainsFunc(selectors, t.matches) }), nil
 }
 
 func newRunner(packages []goPackage) (*runner, error) {
@@ -114,7 +102,7 @@ func newRunner(packages []goPackage) (*runner, error) {
 	seed := commitSeed()
 	return &runner{
 		out: os.Stdout, catalog: tests, recordFile: filepath.Join(cache, "long-tests.jsonl"), commit: commitName(),
-		parallel: max(1, int(*parallel)), flags: strings.Fields(*goFlags),
+		parallel: max(1, int(*parallel)), flags: splitFlags(*goFlags),
 		strict: os.Getenv("MICA_TEST_STRICT") == "1", minFree: minFreeBytes,
 		// The caller's environment comes last, so that it can override the seeds.
 		env: append([]string{"MICA_COMMIT_SEED=" + seed, "RAPID_SEED=" + seed}, os.Environ()...),
@@ -148,6 +136,8 @@ func (r *runner) session(ctx context.Context, work func() error) (err error) {
 
 	if err = work(); ctx.Err() != nil {
 		err = errors.New("interrupted; the report covers only the tests that had ended")
+	} else if err == nil && r.report.passed+r.report.skipped+len(r.report.flaky)+len(r.report.failed) == 0 {
+		err = errors.New("no test has run")
 	}
 	return errors.Join(r.report.print(r.out), err)
 }

@@ -111,6 +111,15 @@ func TestLongTestsAreRecorded(t *testing.T) {
 	}
 }
 
+func TestTestsThatDoNotFitAreReported(t *testing.T) {
+	r, out := sampleRunner(t)
+	tests := r.catalog.where(func(t longTest) bool { return t.name == "TestLongPasses" })
+	err := r.session(t.Context(), func() error { return r.long(t.Context(), tests, time.Second) })
+	if want := "Not started: 1 of 1 tests. The shortest needs about 1m0s."; err == nil || !strings.Contains(out.String(), want) {
+		t.Errorf("got the error %v, and want one with the report %q:\n%s", err, want, out)
+	}
+}
+
 func TestAnInterruptedRunContinues(t *testing.T) {
 	r, _ := sampleRunner(t)
 	tests := r.catalog.where(func(t longTest) bool { return t.group == "guests" })
