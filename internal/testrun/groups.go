@@ -57,7 +57,7 @@ var groups = []group{
 	},
 	{
 		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine",
-		typical: 40 * time.Minute,
+		typical: 30 * time.Minute,
 	},
 	{
 		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network",
@@ -103,24 +103,24 @@ var groups = []group{
 
 // slowTests has the estimates of tests that take much longer than is typical of their group, on two cores without KVM.
 var slowTests = map[string]time.Duration{
-	"TestMutantsOfTheCluster":                8 * time.Minute,
-	"TestCourseWithDebian":                   20 * time.Minute,
-	"TestConsoleJobs":                        4 * time.Minute,
+	"TestMutantsOfTheCluster":                9 * time.Minute,
+	"TestCourseWithDebian":                   14 * time.Minute,
+	"TestConsoleJobs":                        2 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,
+	"TestFastLaunch":                         11 * time.Minute,
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
 	"TestInstallFromISOByBIOS":               5 * time.Minute,
 	"TestInstallFromISOByUEFI":               5 * time.Minute,
-	"TestKillItWhileItScales":                10 * time.Minute,
+	"TestKillItWhileItScales":                13 * time.Minute,
 	"TestKilledAtEveryPoint":                 5 * time.Minute,
 	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
 	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
 	"TestMigrateWithItsDisk":                 8 * time.Minute,
-	"TestRestoreFromBucket":                  4 * time.Minute,
 	"TestRestoreOnCeph":                      6 * time.Minute,
-	"TestSDKs":                               6 * time.Minute,
-	"TestSyncInBoundedMemory":                17 * time.Minute,
-	"TestTerraform":                          5 * time.Minute,
-	"TestTerraformRequestsCertificate":       5 * time.Minute,
+	"TestSDKs":                               3 * time.Minute,
+	"TestSyncInBoundedMemory":                8 * time.Minute,
+	"TestTerraform":                          7 * time.Minute,
+	"TestTerraformRequestsCertificate":       3 * time.Minute,
 	"TestVolumesInCeph":                      6 * time.Minute,
 	"TestVolumesLast":                        4 * time.Minute,
 }
