@@ -3,25 +3,31 @@
 #
 #   export CGO_ENABLED=0 GOFLAGS="$(deploy/go-flags.sh)"
 set -euo pipefail
-mica=github.com/micacloud/mica
+go=${GO:-go}
+
+# The patterns below name directories. For a pattern of import paths, go compiles a regular expression each time it looks at a
+# package, which adds minutes to make test. A directory's pattern must be relative, and this prefix leads from anywhere to /.
+root=..$(printf '/..%.0s' {1..23})
+mica=$root$(cd "$(dirname "$0")/.." && pwd)
+modules=$root$("$go" env GOMODCACHE)
 
 # Without inlining, a package compiles in a quarter less time and runs slightly slower. These packages do little of the work
 # of a busy cloud. Most of the libraries come with the S3 engine's protocol handlers, and Mica never calls them.
 without_inlining=(
-    github.com/{aws,segmentio,nats-io,rabbitmq,go-ldap,DataDog,andybalholm,tinylib,hashicorp/vault-client-go}
-    github.com/versity/versitygw/{auth,iamapi}
-    github.com/{wneessen,spf13,jedib0t,vbauerster,digitalocean,minio/minio-go,go-jose,insomniacslk,prometheus/procfs}
-    libvirt.org mvdan.cc go.yaml.in golang.org/x/text
-    "$mica"/{cmd,internal/daemon,hostagent/{boot,doctor,hostdev,hypervisor}}
-    "$mica"/controlplane/{accounts,adminapi,backup,classes,cluster,console,services,api/wire/gen}
+    "$modules"/github.com/{aws,segmentio,nats-io,rabbitmq,go-ldap,'!data!dog',andybalholm,tinylib,hashicorp/vault-client-go@}...
+    "$modules"/github.com/versity/versitygw@.../{auth,iamapi}/...
+    "$modules"/github.com/{wneessen,spf13,jedib0t,vbauerster,digitalocean,minio/minio-go,go-jose,insomniacslk,prometheus/procfs@}...
+    "$modules"/{libvirt.org,mvdan.cc,go.yaml.in,golang.org/x/text@}...
+    "$mica"/{cmd,internal/daemon,hostagent/{boot,doctor,hostdev,hypervisor}}/...
+    "$mica"/controlplane/{accounts,adminapi,backup,classes,cluster,console,services,api/wire/gen}/...
 )
 # The exceptions handle launches, describes, permissions and objects.
 with_inlining=("$mica"/controlplane/services/{ec2,ec2/internal/...,iam/...,kit/...,s3} "$mica"/controlplane/api/wire/gen)
 
 # -trimpath lets clones share the cache. The linker would drop DWARF anyway. For each package, the last -gcflags that matches wins.
 flags="-trimpath -gcflags=all=-dwarf=false"
-flags+=$(printf " '-gcflags=%s/...=-dwarf=false -l'" "${without_inlining[@]}")
-flags+=$(printf " -gcflags=%s=-dwarf=false" "${with_inlining[@]}")
+flags+=$(printf " '-gcflags=%s=-dwarf=false -l'" "${without_inlining[@]}")
+flags+=$(printf " '-gcflags=%s=-dwarf=false'" "${with_inlining[@]}")
 
-own=$("${GO:-go}" env GOFLAGS)
+own=$("$go" env GOFLAGS)
 if [[ $own == *"$flags"* ]]; then echo "$own"; else echo "${own:+$own }$flags"; fi
