@@ -24,8 +24,8 @@ import (
 
 const qemu = "qemu-system-x86_64"
 
-// niceness gives the machine a whole core while other tests run. With less, a guest under emulated KVM spends all its time in
-// timer interrupts and never boots.
+// niceness gives the machine a whole core while other tests run. With much less, a guest under emulated KVM reports soft
+// lockups and does not boot in time.
 const niceness = "-10"
 
 // The files of a machine, in its directory.
