@@ -62,8 +62,15 @@ func (w *witness) hasRun(boot string) bool {
 	return w.ran[boot] != nil
 }
 
+// boots counts the boots that ran, including those that began and ended between two samples.
+func (w *witness) boots() int {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return len(w.ran)
+}
+
 // checkLedger terminates the instances of a settled cloud, and compares the ledger with the timekeeper. They may differ
-// by a lease for each guest that ended in a failure of its host.
+// by a sample for each boot, and by a lease for each guest that ended in a failure of its host.
 func (c *cluster) checkLedger() {
 	leader := c.leading()
 	if leader == nil || c.t.Failed() {
@@ -92,8 +99,9 @@ func (c *cluster) checkLedger() {
 			}
 		}
 	}
-	allowed := time.Duration(len(k.ran)+1)*sampleEvery + time.Duration(k.unseen)*hostLease
-	c.t.Logf("%d guests ran for %v, of which %d ended in a host failure; the ledger has %v", len(k.ran), ran, k.unseen, charged.Round(time.Millisecond))
+	boots := c.witness.boots()
+	allowed := time.Duration(boots+1)*sampleEvery + time.Duration(k.unseen)*hostLease
+	c.t.Logf("%d guests ran for %v, of which %d ended in a host failure; the ledger has %v", boots, ran, k.unseen, charged.Round(time.Millisecond))
 	if (charged - ran).Abs() > allowed {
 		for b := range store.Boots.List(tx) {
 			c.note("boot %s ended (%s) after %v, and has %+v", b.ID, b.Cause, k.ran[b.ID], b.RunTime)
