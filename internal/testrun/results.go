@@ -34,9 +34,16 @@ type results struct {
 	action  map[testID]string // "pass", "fail" or "skip"; empty if it never ended
 	elapsed map[testID]time.Duration
 	output  map[testID][]string // by top-level test or package
+	reasons map[testID][]reason // likewise
 	attrs   map[testID]map[string]string
 	guests  map[testID]bool // top-level tests with real guests
 	crashed map[string]bool // packages whose process died, so that some of their tests did not run
+}
+
+// A reason is a line of output that may explain a failure.
+type reason struct {
+	from testID
+	line string
 }
 
 // A failure is a test or package with the first lines that explain why it failed.
@@ -48,7 +55,7 @@ type failure struct {
 func newResults(out io.Writer, verbose bool) *results {
 	return &results{
 		out: out, verbose: verbose, began: time.Now(),
-		action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{},
+		action: map[testID]string{}, elapsed: map[testID]time.Duration{}, output: map[testID][]string{}, reasons: map[testID][]reason{},
 		attrs: map[testID]map[string]string{}, guests: map[testID]bool{}, crashed: map[string]bool{},
 	}
 }
@@ -98,6 +105,9 @@ func (r *results) note(e event) {
 		}
 		if !progressLine.MatchString(e.Output) {
 			r.output[id.top()] = append(r.output[id.top()], e.Output)
+		}
+		if reasonLine.MatchString(e.Output) {
+			r.reasons[id.top()] = append(r.reasons[id.top()], reason{id, fmt.Sprintf("%.300s", strings.TrimSpace(e.Output))})
 		}
 	case "pass", "fail", "skip":
 		r.action[id], r.elapsed[id] = e.Action, seconds(e.Elapsed)
@@ -151,11 +161,11 @@ func (r *results) failures() (all []failure) {
 
 var reasonLine = regexp.MustCompile(`^ *--- FAIL|^ +\w+\.go:\d+: |^panic: |^fatal error: |^WARNING: DATA RACE|\[build failed\]`)
 
-// summary returns the first line of each of a test's first and last messages.
+// summary returns the first line of each of a test's first and last messages, without those of subtests that passed.
 func (r *results) summary(id testID) (lines []string) {
-	for _, line := range r.output[id] {
-		if reasonLine.MatchString(line) {
-			lines = append(lines, fmt.Sprintf("%.300s", strings.TrimSpace(line)))
+	for _, why := range r.reasons[id] {
+		if why.from == id || r.action[why.from] != "pass" {
+			lines = append(lines, why.line)
 		}
 	}
 	if len(lines) > 12 {

@@ -51,6 +51,7 @@ func TestOutcomes(t *testing.T) {
 		{test: "TestFlakyGuest", ok: true, want: "FLAKY: " + sample + " TestFlakyGuest\n"},
 		{test: "TestFlakyWithoutGuest", want: "FAILED: " + sample + " TestFlakyWithoutGuest\n"},
 		{test: "TestBrokenGuest", want: "FAILED: " + sample + " TestBrokenGuest\n    sample_test.go"},
+		{test: "TestOneOfManyFails", want: ": case 15 is wrong\n    --- FAIL: TestOneOfManyFails/case#15"},
 		{test: "TestGuestPanics", want: "FAILED: " + sample + " TestGuestPanics\n"},
 		{test: "TestPlainSkip", want: "FAILED: " + sample + " TestPlainSkip/case\n"},
 		{test: "TestPlainSkip", lenient: true, ok: true},

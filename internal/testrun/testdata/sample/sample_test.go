@@ -39,6 +39,17 @@ func TestGuestPanics(t *testing.T) {
 	}
 }
 
+func TestOneOfManyFails(t *testing.T) {
+	for n := range 30 {
+		t.Run("case", func(t *testing.T) {
+			if n == 15 {
+				t.Fatal("case 15 is wrong")
+			}
+			t.Log("it passes")
+		})
+	}
+}
+
 func TestPlainSkip(t *testing.T) { t.Run("case", func(t *testing.T) { t.Skip("later") }) }
 
 func TestLong(t *testing.T) {
