@@ -3,6 +3,7 @@ package e2e
 import (
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -62,7 +63,22 @@ func TestVolumeIsUsedBeforeItIsLoaded(t *testing.T) {
 	}
 	m.Kill() // and the agent with it
 	m.Up()
-	testkit.Wait(t, patience, "all of it to be loaded", func() bool { return status() == "completed" })
+	// Loading 100 GiB can take many minutes beside other guests, so only a lack of progress is a failure.
+	progress := func() string {
+		body, err := m.Call("DescribeVolumeStatus", "VolumeId.1", second) // Debian's AWS CLI does not know the progress
+		found := regexp.MustCompile(`<progress>(\d+)<`).FindSubmatch(body)
+		if found == nil {
+			t.Fatalf("the volume's status has no progress: %s %v", body, err)
+		}
+		return string(found[1])
+	}
+	for percent := progress(); percent != "100"; percent = progress() {
+		t.Logf("%s%% loaded", percent)
+		testkit.Wait(t, patience, "loading to advance from "+percent+"%", func() bool { return progress() != percent })
+	}
+	if got := status(); got != "completed" {
+		t.Errorf("the volume is loaded, but its initialization state is %s", got)
+	}
 	ask(read, "at-0,at-50,at-99,")
 	testkit.Wait(t, patience, "the snapshot's blocks to be gone", func() bool {
 		left, _ := filepath.Glob(filepath.Join(m.Dir, "data", "snapshots", snapshot))
