@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/guestimg"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -43,15 +44,8 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 		testkit.Skip(t, "needs a running libvirtd: "+string(out))
 	}
 	domainType := map[string]string{"kvm": "kvm", "tcg": "qemu"}[guestimg.Accel(t)]
-	// QEMU's user must be able to pass, which a test's own folder does not let it.
-	dir, err := os.MkdirTemp("/var/tmp", "mt-imagestore-")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { os.RemoveAll(dir) })
-	if err := os.Chmod(dir, 0o711); err != nil {
-		t.Fatal(err)
-	}
+	name := "mt-imagestore-" + ids.New(ids.Instance)
+	dir := testkit.DomainDir(t, "mt-imagestore", name)
 	s, err := Open(filepath.Join(dir, "data"))
 	if err != nil {
 		t.Fatal(err)
@@ -74,7 +68,6 @@ func TestLibvirtBootsAnOverlay(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	name := filepath.Base(dir)
 	console := filepath.Join(dir, "console.log")
 	xml := filepath.Join(dir, "domain.xml")
 	if err := os.WriteFile(xml, fmt.Appendf(nil, domain, name, volume, image.Path, console, domainType), 0o600); err != nil {

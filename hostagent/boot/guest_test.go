@@ -34,15 +34,8 @@ func newHost(t *testing.T) *host {
 	testkit.NeedRoot(t)
 	testkit.NeedProgram(t, "ip", "qemu-img", "qemu-system-x86_64")
 	tiny := guestimg.Tiny(t)
-	dir, err := os.MkdirTemp("", "mt-bt") // not t.TempDir: QEMU's own user must reach the files
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = os.RemoveAll(dir) })
-	if err := os.Chmod(dir, 0o711); err != nil {
-		t.Fatal(err)
-	}
-	h := &host{t: t, dir: dir, instance: ids.New(ids.Instance), eni: ids.New(ids.Interface)}
+	instance := ids.New(ids.Instance)
+	h := &host{t: t, dir: testkit.DomainDir(t, "mt-bt", libvirt.DomainName("mt-bt", instance)), instance: instance, eni: ids.New(ids.Interface)}
 	h.ns = "mt-bt-" + h.instance[len(h.instance)-6:]
 	image, err := os.ReadFile(tiny)
 	if err == nil {

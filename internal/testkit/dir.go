@@ -3,6 +3,7 @@ package testkit
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -52,4 +53,19 @@ func lockDir(dir string, flags int) (*os.File, error) {
 		return nil, err
 	}
 	return f, nil
+}
+
+// DomainDir is GuestDir for a test with one domain in the machine's libvirtd.
+func DomainDir(t testing.TB, prefix, domain string) string {
+	t.Helper()
+	dir := GuestDir(t, prefix, func(abandoned string) {
+		if name, err := os.ReadFile(filepath.Join(abandoned, "domain")); err == nil { // the domain may be gone already
+			_ = exec.Command("virsh", "destroy", string(name)).Run()
+			_ = exec.Command("virsh", "undefine", "--nvram", string(name)).Run()
+		}
+	})
+	if err := os.WriteFile(filepath.Join(dir, "domain"), []byte(domain), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return dir
 }

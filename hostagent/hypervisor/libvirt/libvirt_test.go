@@ -46,11 +46,9 @@ func newRig(t *testing.T, opt Options) *rig {
 	if _, err := d.Observe(ctx, ""); err != nil {
 		testkit.Skip(t, "needs a running libvirtd: "+err.Error())
 	}
-	dir := testkit.GuestDir(t, "mt-hv", removeAbandonedGuest)
-	r := &rig{accel: hypervisor.Accel(guestimg.Accel(t)), Driver: d, instance: ids.New(ids.Instance), dir: dir, base: filepath.Join(dir, "base.qcow2")}
-	if err := os.WriteFile(filepath.Join(dir, "domain"), []byte(opt.Prefix+"-"+r.instance), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	instance := ids.New(ids.Instance)
+	dir := testkit.DomainDir(t, opt.Prefix, DomainName(opt.Prefix, instance))
+	r := &rig{accel: hypervisor.Accel(guestimg.Accel(t)), Driver: d, instance: instance, dir: dir, base: filepath.Join(dir, "base.qcow2")}
 	image, err := os.ReadFile(tiny)
 	if err != nil {
 		t.Fatal(err)
@@ -61,14 +59,6 @@ func newRig(t *testing.T, opt Options) *rig {
 	sh(t, "qemu-img", "create", "-q", "-f", "qcow2", "-b", r.base, "-F", "qcow2", r.disk())
 	t.Cleanup(func() { r.remove(t) })
 	return r
-}
-
-// removeAbandonedGuest removes the guest of an interrupted test from the machine's libvirtd, if it is there.
-func removeAbandonedGuest(dir string) {
-	if name, err := os.ReadFile(filepath.Join(dir, "domain")); err == nil {
-		_ = exec.Command("virsh", "destroy", string(name)).Run()
-		_ = exec.Command("virsh", "undefine", "--nvram", string(name)).Run()
-	}
 }
 
 // remove takes the rig's domain away, whatever state a failed test left it in.
