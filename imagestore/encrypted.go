@@ -77,43 +77,32 @@ func formatLUKS(create func() error) error {
 
 // Create makes a volume over an image, or an empty one without a digest. One that is there already stays.
 func (e *Encrypted) Create(ctx context.Context, id, imageDigest string, sizeGiB int) (string, error) {
-	return e.make(ctx, id, imageDigest, sizeGiB, func(string) error { return nil })
+	return e.make(ctx, id, imageDigest, sizeGiB, func(File) error { return nil })
 }
 
 // Fill makes a volume as CreateFilled does.
 func (e *Encrypted) Fill(ctx context.Context, id, url string, sizeGiB int) error {
-	_, err := e.make(ctx, id, "", sizeGiB, func(path string) error {
-		object, image := Opts(path)
-		return e.qemuImg(ctx, "convert", "--object", object, "-f", "raw", "-n", "--target-is-zero", "--target-image-opts", url, image)
-	})
+	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Fill(ctx, f, url, sizeGiB) })
 	return err
 }
 
 // CreateBacked makes a volume as the store's CreateBacked does. What comes to its file is encrypted there.
 func (e *Encrypted) CreateBacked(ctx context.Context, id, url string, sizeGiB int) error {
-	_, err := e.make(ctx, id, "", sizeGiB, func(path string) error { return e.rebase(ctx, path, url) })
+	_, err := e.make(ctx, id, "", sizeGiB, func(f File) error { return e.tools.Rebase(ctx, f, url, FormatRaw) })
 	return err
 }
 
 // Rejoin is the store's Rejoin.
 func (e *Encrypted) Rejoin(ctx context.Context, id string) error {
-	return e.rejoin(id, func(path, url string) error { return e.rebase(ctx, path, url) })
-}
-
-func (e *Encrypted) rebase(ctx context.Context, path, url string) error {
-	object, image := Opts(path)
-	return e.qemuImg(ctx, "rebase", "-q", "-u", "--object", object, "--image-opts", "-F", "raw", "-b", url, image)
+	return e.rejoin(ctx, id, e.passphrase)
 }
 
 // Complete is the store's Complete.
 func (e *Encrypted) Complete(ctx context.Context, id string) error {
-	return e.complete(ctx, id, e.Rejoin, func(path string) error {
-		object, image := Opts(path)
-		return e.qemuImg(ctx, "rebase", "-q", "--object", object, "--image-opts", "-b", "", image)
-	})
+	return e.complete(ctx, id, e.passphrase)
 }
 
-func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB int, fill func(path string) error) (string, error) {
+func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB int, fill func(File) error) (string, error) {
 	e.shared.RLock()
 	defer e.shared.RUnlock()
 	var image Info
@@ -139,15 +128,11 @@ func (e *Encrypted) make(ctx context.Context, id, imageDigest string, sizeGiB in
 		return "", full(e.volumeDir(), err)
 	}
 	defer discard(tmp)
-	args := []string{"create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions}
-	if image.Path != "" {
-		args = append(args, "-b", image.Path, "-F", "qcow2")
-	}
-	args = append(args, tmp.Name(), fmt.Sprintf("%dG", sizeGiB))
-	if err := formatLUKS(func() error { return e.qemuImg(ctx, args...) }); err != nil {
+	file := File{tmp.Name(), e.passphrase}
+	if err := e.tools.Encrypt(ctx, file, image.Path, sizeGiB); err != nil {
 		return "", err
 	}
-	if err := fill(tmp.Name()); err != nil {
+	if err := fill(file); err != nil {
 		return "", err
 	}
 	err = commitNew(tmp, path, 0o600)
@@ -164,13 +149,10 @@ func (e *Encrypted) Grow(ctx context.Context, id string, sizeGiB int) error {
 	if err != nil || have.VirtualSize >= int64(sizeGiB)<<30 {
 		return err
 	}
-	return e.resize(ctx, have.Location, e.passphrase, sizeGiB)
+	return e.tools.Resize(ctx, File{have.Path, e.passphrase}, sizeGiB)
 }
 
 // Receive is the store's Receive.
 func (e *Encrypted) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
-	return e.arrive(ctx, volume, image, move, in, func(path, base string) error {
-		object, opts := Opts(path)
-		return e.qemuImg(ctx, "rebase", "-q", "-u", "--object", object, "--image-opts", "-F", "qcow2", "-b", base, opts)
-	})
+	return e.arrive(ctx, volume, image, move, in, e.passphrase)
 }

@@ -245,7 +245,7 @@ func (s *Store) acceptQcow2(ctx context.Context, disk *received, opt Options) (*
 	existing, missing := s.Get(disk.digest)
 	if missing != nil {
 		crashpoint("check")
-		if err := s.checkQcow2(ctx, disk.File); err != nil {
+		if err := s.tools.Check(ctx, disk.File); err != nil {
 			return nil, err
 		}
 	} else {

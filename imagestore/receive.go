@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"strconv"
 	"strings"
 
@@ -43,16 +42,10 @@ func (s *Store) Arrived(volume string) (int64, error) {
 // changed before all is there and durable. The number of the move is written last: without it, the
 // file is sent again.
 func (s *Store) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
-	return s.arrive(ctx, volume, image, move, in, func(path, base string) error {
-		out, err := exec.CommandContext(ctx, s.qemu, "rebase", "-q", "-u", "-f", "qcow2", "-F", "qcow2", "-b", base, path).CombinedOutput()
-		if err != nil {
-			return fmt.Errorf("qemu-img rebase: %w: %s", err, brief(string(out)))
-		}
-		return nil
-	})
+	return s.arrive(ctx, volume, image, move, in, "")
 }
 
-func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in io.Reader, rebase func(path, base string) error) error {
+func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in io.Reader, passphrase string) error {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return err
@@ -81,7 +74,7 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 		if err != nil {
 			return err
 		}
-		if err := rebase(tmp.Name(), base.Path); err != nil {
+		if err := s.tools.Rebase(ctx, File{tmp.Name(), passphrase}, base.Path, FormatQcow2); err != nil {
 			return fmt.Errorf("volume %s: %w", volume, err)
 		}
 	}

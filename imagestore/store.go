@@ -26,6 +26,7 @@ type Store struct {
 	dir    string
 	temp   string // what our unfinished files' names begin with
 	qemu   string // the qemu-img program
+	tools  Tools
 	lock   *os.File
 	shared sync.RWMutex // held for writing while an image is deleted, so that no volume of it is born meanwhile
 
@@ -54,6 +55,7 @@ func openAs(dir, temp, lock string) (*Store, error) {
 		return nil, err
 	}
 	s := &Store{dir: dir, temp: temp, qemu: "qemu-img"}
+	s.tools = qemuTools{s}
 	// Whoever runs QEMU must pass through these folders, and need not list them. Nobody else
 	// has anything to do with images: see AdmitReaders.
 	for d, mode := range map[string]fs.FileMode{dir: 0o711, s.imageDir(): 0o710, s.volumeDir(): 0o711} {

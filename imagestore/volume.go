@@ -72,7 +72,7 @@ func (s *Store) createVolume(ctx context.Context, id string, image Info, size in
 	defer s.lockVolume(id)()
 	err = s.overlays(id, image.Digest)
 	if errors.Is(err, ErrNotFound) {
-		err = s.writeOverlay(path, image.Path, string(FormatQcow2), size)
+		err = s.writeOverlay(path, image.Path, FormatQcow2, size)
 	}
 	if errors.Is(err, fs.ErrExist) { // of a host that shares the folder, and was faster: a guest may have written to it
 		err = s.overlays(id, image.Digest)
@@ -94,12 +94,8 @@ func (s *Store) overlays(id, imageDigest string) error {
 
 // writeOverlay makes the volume's file. Writing the header ourselves takes a tenth of
 // starting qemu-img for it, and the path is stored as it is given: absolute.
-func (s *Store) writeOverlay(path, backing, format string, size int64) error {
-	h := &header{clusterBits: volumeClusterBits, size: uint64(size), backingFile: backing}
-	if backing != "" {
-		h.backingFormat = format
-	}
-	content, err := h.marshal()
+func (s *Store) writeOverlay(path, backing string, format Format, size int64) error {
+	content, err := EmptyQcow2(size, backing, format)
 	if err != nil {
 		return err
 	}
@@ -154,7 +150,7 @@ func (s *Store) Grow(ctx context.Context, id string, sizeGiB int) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	crashpoint("grow")
-	if err := s.resize(ctx, have.Location, "", sizeGiB); err != nil {
+	if err := s.tools.Resize(ctx, File{Path: have.Path}, sizeGiB); err != nil {
 		return fmt.Errorf("grow volume %s: %w", id, err)
 	}
 	return nil

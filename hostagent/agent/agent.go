@@ -30,7 +30,6 @@ import (
 	"github.com/micacloud/mica/hostagent/topology"
 	"github.com/micacloud/mica/internal/cpuarch"
 
-	"github.com/micacloud/mica/hostagent/blockserver"
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/doctor"
 	"github.com/micacloud/mica/hostagent/firmware"
@@ -39,6 +38,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/migrate"
 	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/snapshot"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/guestexec"
 	"github.com/micacloud/mica/internal/ids"
@@ -84,12 +84,18 @@ type Config struct {
 	Images *imagestore.Store
 	Kernel *kernel.Kernel
 	Disk   *simdisk.Disk
+	// Taps holds the simulated network of a host that has Images but no Kernel.
+	Taps *simdisk.Disk
 
 	// Repository is where snapshots are kept: a folder's path, or a bucket's URL.
 	Repository string
 
 	// Blocks serves snapshots to guests that use volumes before all of them is here; nil: all of a snapshot comes first.
-	Blocks *blockserver.Client
+	Blocks BlockServer
+	// Disks reads volumes and serves snapshots; nil is snapshot.NBD.
+	Disks snapshot.Disks
+	// FirmwareRoot is the file system that has the UEFI firmware; empty is the real one.
+	FirmwareRoot string
 	// VolumesAtOnce says that new volumes are used before all of their snapshot is here.
 	VolumesAtOnce bool
 	// GuestMetrics says that what guests use is measured, and sent to the servers.
@@ -215,6 +221,9 @@ func New(cfg Config) (*Agent, error) {
 	if cfg.Resync == 0 {
 		cfg.Resync = 10 * time.Second
 	}
+	if cfg.Disks == nil {
+		cfg.Disks = snapshot.NBD{Log: cfg.Log}
+	}
 	if cfg.Found == nil {
 		cfg.Found = func(*agentpb.Servers) {}
 	}
@@ -228,7 +237,7 @@ func New(cfg Config) (*Agent, error) {
 		}
 	}
 	a := &Agent{cfg: cfg, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
-	a.builds.Arch = cpuarch.Arch(cfg.Arch)
+	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 	var err error
 	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
 	if err != nil {
@@ -297,7 +306,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 	c := a.cfg
 	return hostnet.Config{
 		Settings: c.Settings, HostID: c.HostID, DataDir: c.DataDir, RunDir: c.RunDir, Prefix: c.Prefix,
-		Set: a.set, Kernel: c.Kernel, Disk: c.Disk, Metrics: c.Metrics, Log: c.Log,
+		Set: a.set, Kernel: c.Kernel, Disk: cmp.Or(c.Disk, c.Taps), Metrics: c.Metrics, Log: c.Log,
 		Over: a.over, Step: a.steps.mark, Servers: leader{a}, ReportNATs: a.reports.nat, ReportNode: a.reports.node,
 		StatusChanged: a.status.hint, Spool: a.logs,
 		Measured: func(m *agentpb.Measurement) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -50,7 +49,7 @@ func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imag
 	if err != nil {
 		return err
 	}
-	return blocks.Restore(ctx, s.a.cfg.Log, line, want.Snapshot, func(url string) error {
+	return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
 		spec.URL = url
 		return into.Create(ctx, spec)
 	})

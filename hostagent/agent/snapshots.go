@@ -50,7 +50,7 @@ func newSnapshots(a *Agent) *snapshots {
 			Location: a.cfg.Repository, Known: filepath.Join(dir, "repository"), Moved: filepath.Join(dir, "repository-place"),
 			Claim: filepath.Join(dir, "repository-claim.json"),
 		}
-		s.maker = &snapshot.Maker{Place: s.place, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
+		s.maker = &snapshot.Maker{Place: s.place, Disks: a.cfg.Disks, Dir: filepath.Join(dir, "moments"), Log: a.cfg.Log}
 		s.maker.Backups, _ = a.cfg.Hypervisor.(hypervisor.Backuper)
 		a.exec.Ready = s.ready
 	} else if a.cfg.DataDir != "" {

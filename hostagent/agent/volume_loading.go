@@ -18,6 +18,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// BlockServer serves snapshots to guests. See blockserver.Client.
+type BlockServer interface {
+	Serve(ctx context.Context, d blockserver.Disk) (problem string, err error)
+	Drop(ctx context.Context, disk string) error
+	Socket(disk string) string
+	URL(disk string) string
+}
+
 // loading looks after volumes that are used before all of their snapshot is here. What a volume's file lacks, its guest reads from
 // the block server, and the guest's QEMU brings it over. The file itself says whether it lacks something.
 type loading struct {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -17,6 +16,7 @@ import (
 type Maker struct {
 	Place   *Place
 	Backups hypervisor.Backuper
+	Disks   Disks
 	Dir     string // where it remembers the moments of volumes' last snapshots
 	Log     *slog.Logger
 }
@@ -172,7 +172,7 @@ func whileWanted(ctx context.Context, j *Job, end context.CancelCauseFunc) {
 }
 
 func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repository.Line, j *Job, v hypervisor.View) (*repository.Manifest, error) {
-	out, err := writeDisk(ctx, line, j, j.Parent, v)
+	out, err := m.writeDisk(ctx, line, j, j.Parent, v)
 	var damaged *repository.DamagedError
 	if j.Parent != "" && (errors.As(err, &damaged) || errors.Is(err, repository.ErrNotFound)) {
 		m.Log.Error("the parent snapshot is damaged; creating the new snapshot without it", "snapshot", j.Parent, "err", err)
@@ -180,13 +180,13 @@ func (m *Maker) write(ctx context.Context, r *repository.Repository, line *repos
 			return nil, err
 		}
 		v.Bitmap = ""
-		return writeDisk(ctx, line, j, "", v)
+		return m.writeDisk(ctx, line, j, "", v)
 	}
 	return out, err
 }
 
-func writeDisk(ctx context.Context, line *repository.Line, j *Job, parent string, v hypervisor.View) (*repository.Manifest, error) {
-	disk, err := blocks.Dial(ctx, v.Socket, v.Export, v.Bitmap)
+func (m *Maker) writeDisk(ctx context.Context, line *repository.Line, j *Job, parent string, v hypervisor.View) (*repository.Manifest, error) {
+	disk, err := m.Disks.Open(ctx, v)
 	if err != nil {
 		return nil, err
 	}

@@ -112,6 +112,7 @@ func newBench(t *testing.T) *bench {
 	run(t, "qemu-img", "create", "-q", "-f", "qcow2", b.path, "64M")
 	b.guest = &guest{t: t, kept: map[string][]string{}}
 	b.Maker = &Maker{
+		Disks:   NBD{Log: slog.Default()},
 		Place:   &Place{Location: filepath.Join(dir, "repository"), Known: filepath.Join(dir, "known")},
 		Backups: b.guest, Dir: filepath.Join(dir, "moments"), Log: slog.New(slog.DiscardHandler),
 	}

@@ -22,7 +22,7 @@ func (m *Maker) fromFiles(jobs []*Job) *source {
 	return &source{
 		has: func(int) bool { return true },
 		open: func(ctx context.Context, i int) (hypervisor.View, func(), error) {
-			return serve(ctx, jobs[i].Location, jobs[i].Id, jobs[i].Passphrase)
+			return m.Disks.Export(ctx, jobs[i].Location, jobs[i].Id, jobs[i].Passphrase)
 		},
 		end: func(_ context.Context, made []*repository.Manifest) error {
 			for i, j := range jobs {

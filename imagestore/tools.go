@@ -1,0 +1,125 @@
+package imagestore
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"syscall"
+)
+
+// Tools reads and changes the contents of qcow2 files. The store decides which files exist, and makes them durable.
+// The real implementation runs qemu-img. Clusters in simulated time use internal/simqemu.
+type Tools interface {
+	// Check reads all tables of an image whose header is known to be harmless.
+	Check(ctx context.Context, image *os.File) error
+	// Encrypt turns an empty file into an encrypted volume that overlays an image. The image's path may be empty.
+	Encrypt(ctx context.Context, f File, image string, sizeGiB int) error
+	// Fill copies the raw disk at an NBD URL into an empty file, or into a volume that Encrypt has just created.
+	Fill(ctx context.Context, f File, url string, sizeGiB int) error
+	// Rebase changes the name of a volume's backing file, and copies nothing.
+	Rebase(ctx context.Context, f File, backing string, format Format) error
+	// Flatten copies what a volume lacks from its backing file, and then removes that from the header.
+	Flatten(ctx context.Context, f File) error
+	// Resize enlarges a volume.
+	Resize(ctx context.Context, f File, sizeGiB int) error
+}
+
+// File is a qcow2 file that no guest has open. Its Passphrase is empty if it is not encrypted.
+type File struct{ Path, Passphrase string }
+
+// UseTools replaces qemu-img. Call it before any other method.
+func (s *Store) UseTools(t Tools) { s.tools = t }
+
+// EmptyQcow2 returns a qcow2 file without data. Backing may be empty.
+func EmptyQcow2(size int64, backing string, format Format) ([]byte, error) {
+	h := &header{clusterBits: volumeClusterBits, size: uint64(size), backingFile: backing}
+	if backing != "" {
+		h.backingFormat = string(format)
+	}
+	return h.marshal()
+}
+
+// qemuTools implements Tools with qemu-img.
+type qemuTools struct{ s *Store }
+
+// Check implements Tools.
+func (q qemuTools) Check(ctx context.Context, image *os.File) error {
+	return q.s.checkQcow2(ctx, image)
+}
+
+// Encrypt implements Tools.
+func (q qemuTools) Encrypt(ctx context.Context, f File, image string, sizeGiB int) error {
+	args := []string{"create", "-q", "-f", "qcow2", "--object", secret, "-o", luksOptions}
+	if image != "" {
+		args = append(args, "-b", image, "-F", "qcow2")
+	}
+	args = append(args, f.Path, fmt.Sprintf("%dG", sizeGiB))
+	return formatLUKS(func() error { return q.run(ctx, f, args...) })
+}
+
+// Fill implements Tools.
+func (q qemuTools) Fill(ctx context.Context, f File, url string, sizeGiB int) error {
+	if f.Passphrase != "" {
+		object, image := Opts(f.Path)
+		return q.run(ctx, f, "convert", "--object", object, "-f", "raw", "-n", "--target-is-zero", "--target-image-opts", url, image)
+	}
+
+	// -W and -m keep several direct writes in flight.
+	if err := q.run(ctx, f, "convert", "-W", "-m", "16", "-t", fillCache(f.Path), "-f", "raw", "-O", "qcow2", url, f.Path); err != nil {
+		return err
+	}
+	return q.run(ctx, f, "resize", "-q", "-f", "qcow2", f.Path, fmt.Sprintf("%dG", sizeGiB))
+}
+
+// fillCache returns the cache mode with which qemu-img fills a file. Direct writes need less processor time, leave
+// the guests' page cache alone, and do not pile up for the final fsync. Some file systems refuse them.
+func fillCache(path string) string {
+	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_DIRECT, 0)
+	if err != nil {
+		return "unsafe"
+	}
+	_ = f.Close()
+	return "none"
+}
+
+// Rebase implements Tools.
+func (q qemuTools) Rebase(ctx context.Context, f File, backing string, format Format) error {
+	return q.run(ctx, f, append([]string{"rebase", "-q", "-u", "-F", string(format), "-b", backing}, f.arguments()...)...)
+}
+
+// Flatten implements Tools.
+func (q qemuTools) Flatten(ctx context.Context, f File) error {
+	return q.run(ctx, f, append([]string{"rebase", "-q", "-b", ""}, f.arguments()...)...)
+}
+
+// Resize implements Tools.
+func (q qemuTools) Resize(ctx context.Context, f File, sizeGiB int) error {
+	return q.s.resize(ctx, Location{Path: f.Path}, f.Passphrase, sizeGiB)
+}
+
+// arguments names the file to qemu-img.
+func (f File) arguments() []string {
+	if f.Passphrase == "" {
+		return []string{"-f", "qcow2", f.Path}
+	}
+	object, image := Opts(f.Path)
+	return []string{"--object", object, "--image-opts", image}
+}
+
+func (q qemuTools) run(ctx context.Context, f File, args ...string) error {
+	return q.s.Encrypted(f.Passphrase).qemuImg(ctx, args...)
+}
+
+// run runs one of QEMU's programs.
+func (s *Store) run(c *exec.Cmd) error {
+	out, err := c.CombinedOutput()
+	if err != nil && strings.Contains(string(out), "No space left") {
+		return fmt.Errorf("%w: %s", ErrNoSpace, brief(string(out)))
+	}
+	if err != nil {
+		return fmt.Errorf("%w: %s", err, brief(string(out)))
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package simqemu
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+)
+
+// backup is a guest's disks at one moment.
+type backup struct {
+	name  string
+	views map[string]hypervisor.View // by export
+	stops []func()
+}
+
+// BeginBackup implements hypervisor.Backuper.
+func (m *Machine) BeginBackup(ctx context.Context, instance string, epoch int64, want hypervisor.Backup) (string, []hypervisor.View, error) {
+	m.mu.Lock()
+	g := m.guests[instance]
+	if g == nil || g.spec.Epoch != epoch {
+		m.mu.Unlock()
+		return "", nil, hypervisor.ErrState
+	}
+	b, open := g.backup, map[string]*disk{}
+	for _, d := range g.disks {
+		open[d.Name()] = d
+	}
+	m.mu.Unlock()
+
+	resumed := b != nil
+	if !resumed {
+		b = &backup{name: want.Name, views: map[string]hypervisor.View{}}
+		for _, d := range want.Disks {
+			if open[d.Path] == nil {
+				return "", nil, fmt.Errorf("the guest of %s has no disk %s", instance, d.Path)
+			}
+			socket, stop, err := m.show(ctx, open[d.Path].File, d.Passphrase)
+			if err != nil {
+				return "", nil, err
+			}
+			b.views[d.Export], b.stops = hypervisor.View{Socket: socket, Export: d.Export}, append(b.stops, stop)
+		}
+	}
+
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	g.backup = b
+	views := make([]hypervisor.View, len(want.Disks))
+	for n, d := range want.Disks {
+		views[n] = b.views[d.Export]
+		views[n].Resumed = resumed
+	}
+	return b.name, views, nil
+}
+
+// EndBackup implements hypervisor.Backuper.
+func (m *Machine) EndBackup(_ context.Context, instance string, _ int64, _ string, _ bool, _ []string) (string, error) {
+	var stops []func()
+	m.mu.Lock()
+	if g := m.guests[instance]; g != nil && g.backup != nil {
+		stops, g.backup = g.backup.stops, nil
+	}
+	m.mu.Unlock()
+
+	for _, stop := range stops {
+		stop()
+	}
+	return "", nil
+}
