@@ -70,6 +70,9 @@ func (x *exchange) respond(resp *http.Response) error {
 	if err != nil {
 		return x.fail(objects.Unavailable(err))
 	}
+	if resp.StatusCode == http.StatusOK && x.listsKeys() && x.query.Has("encoding-type") {
+		document = encodeKeys(x.Operation, document)
+	}
 	x.copyHeaders(resp)
 	x.writeXML(resp.StatusCode, x.withPublicNames(document, resp))
 	return nil

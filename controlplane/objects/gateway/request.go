@@ -51,6 +51,8 @@ func (x *exchange) takeQuery() error {
 			return invalid("The parameter %q is specified more than once.", apierr.Clip(name))
 		case slices.Contains(strings.Fields(x.op.parameters), name):
 			x.out.Query[name] = values
+		case name == "encoding-type" && x.listsKeys() && values[0] != "url":
+			return invalid("Invalid Encoding Method specified in Request")
 		case slices.Contains(signatureParameters, lower):
 		case strings.Contains(lower, "checksum"): // SDKs presign the checksum of an empty body
 		case strings.HasPrefix(lower, "x-amz-") && httpguts.ValidHeaderFieldName(name) && httpguts.ValidHeaderFieldValue(values[0]):
