@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -202,6 +204,34 @@ func TestNewerObjectsStayCurrent(t *testing.T) {
 	to.External = false
 	to.restore(blobs, name, 0)
 	equal(t, to.dump(true), newer+b.dump(true))
+}
+
+// rotten changes the content of each object that is read.
+type rotten struct{ objects.Stores }
+
+func (r rotten) Send(store string, req *http.Request) (*http.Response, error) {
+	ticket, _ := objects.ParseTicket(req.Header.Get(objects.HeaderTicket))
+	resp, err := r.Stores.Send(store, req)
+	if err == nil && ticket.Operation == "GetObject" {
+		resp.Body.Close()
+		resp.Body = io.NopCloser(strings.NewReader(strings.Repeat("?", int(resp.ContentLength))))
+	}
+	return resp, err
+}
+
+func TestDamagedObjectsAreNotSaved(t *testing.T) {
+	for algorithm, newHash := range checksums {
+		b, sum := newBucket(t, ""), newHash()
+		sum.Write([]byte("content")) // the engine refuses a wrong sum
+		b.do("PutObject", "PUT", "key", "content", http.Header{checksumPrefix + algorithm: {base64.StdEncoding.EncodeToString(sum.Sum(nil))}})
+		b.save(memory{}, "")
+
+		b.Stores = rotten{b.Stores}
+		_, _, err := Save(t.Context(), b.Bucket, memory{}, "")
+		if !errors.Is(err, ErrUnreadable) || !strings.Contains(err.Error(), checksumPrefix+algorithm) {
+			t.Errorf("%s: %v", algorithm, err)
+		}
+	}
 }
 
 func TestChangesDuringASave(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -114,7 +115,14 @@ func (s *saver) saveVersion(ctx context.Context, listed objects.Version, old ver
 		v.Modified = at
 	}
 	v.ETag, v.Size, v.Header = resp.Header.Get("ETag"), resp.ContentLength, storedHeaders(resp.Header)
-	return s.add(ctx, listed.Key, v, resp.Body)
+	content := newVerifier(v.Header)
+	if err := s.add(ctx, listed.Key, v, io.TeeReader(resp.Body, content)); err != nil {
+		return err
+	}
+	if err := content.check(); err != nil {
+		return unreadable(listed.Key, err)
+	}
+	return nil
 }
 
 func (s *saver) tags(ctx context.Context, key, id string) (string, error) {
