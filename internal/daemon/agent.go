@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -23,6 +24,14 @@ import (
 
 // RunAgent runs `mica agent` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
 func RunAgent(ctx context.Context, flags *pflag.FlagSet) error {
+	for {
+		if err := runAgent(ctx, flags); !errors.Is(err, errReaddressed) {
+			return err
+		}
+	}
+}
+
+func runAgent(ctx context.Context, flags *pflag.FlagSet) error {
 	cfg, err := Load(flags)
 	if err != nil {
 		return err
@@ -164,6 +173,12 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlin
 		}
 		if !source.IsLoopback() { // else the servers are on this machine, and no way to another host is known
 			cfg.Underlay = source.String()
+			go func() {
+				if awaitNewAddress(ctx, source, net.InterfaceAddrs, up.Source) {
+					log.Warn("this host's address has changed; the agent restarts, and guests keep running", "was", source)
+					fail(errReaddressed)
+				}
+			}()
 		}
 	}
 	keys, err := cfg.hostKeys()
@@ -192,10 +207,10 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlin
 	log.Info("mica agent is up", "host_id", up.ID(), "zone", cfg.HostZone, "hypervisor", cfg.Hypervisor, "data_dir", cfg.DataDir)
 	_, _ = sd.SdNotify(false, sd.SdNotifyReady) // without systemd there is nobody to tell
 	<-ctx.Done()
-	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	if cause := context.Cause(ctx); !errors.Is(cause, context.Canceled) {
 		return cause
 	}
+	_, _ = sd.SdNotify(false, sd.SdNotifyStopping)
 	log.Info("mica agent is shutting down; guests keep running")
 	return nil
 }
