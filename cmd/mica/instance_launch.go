@@ -68,6 +68,7 @@ type launch struct {
 	vpc    string // empty for the default VPC
 
 	ipv6Only bool // the subnet has no IPv4
+	hasIPv6  bool // the subnet has an IPv6 block
 
 	// undo has a function for each resource that was created, oldest first.
 	undo []func(context.Context) error
@@ -109,11 +110,12 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 		var out struct {
 			VPC      string `xml:"subnetSet>item>vpcId"`
 			IPv6Only bool   `xml:"subnetSet>item>ipv6Native"`
+			IPv6     string `xml:"subnetSet>item>ipv6CidrBlockAssociationSet>item>ipv6CidrBlock"`
 		}
 		if err := l.client.ec2(ctx, "DescribeSubnets", &out, "SubnetId.1", l.subnet); err != nil {
 			return err
 		}
-		l.vpc, l.ipv6Only = out.VPC, out.IPv6Only
+		l.vpc, l.ipv6Only, l.hasIPv6 = out.VPC, out.IPv6Only, out.IPv6 != ""
 	}
 	if err := l.findLAN(ctx); err != nil {
 		return err
@@ -250,23 +252,30 @@ func (l *launch) createGroup(ctx context.Context) (string, error) {
 	if len(l.ports) == 0 {
 		return out.ID, nil
 	}
-	params := []string{"GroupId", out.ID}
-	source, anywhere := "IpRanges.1.CidrIp", "0.0.0.0/0"
-	if l.ipv6Only {
-		source, anywhere = "Ipv6Ranges.1.CidrIpv6", "::/0"
-	}
-	for n, p := range l.ports {
-		if l.ipv6Only && p.protocol == "icmp" {
-			p.protocol = "icmpv6"
-		}
-		rule := fmt.Sprintf("IpPermissions.%d.", n+1)
-		params = append(params, rule+"IpProtocol", p.protocol, rule+"FromPort", strconv.Itoa(p.from), rule+"ToPort", strconv.Itoa(p.to),
-			rule+source, anywhere)
-	}
+	params := append(l.openRules(), "GroupId", out.ID)
 	if err := l.client.ec2(ctx, "AuthorizeSecurityGroupIngress", nil, params...); !apierr.Is(err, "InvalidPermission.Duplicate") {
 		return out.ID, err
 	}
 	return out.ID, nil // an earlier try added the rules
+}
+
+// openRules returns the parameters that open the launch's ports to all addresses of each family that the subnet has.
+func (l *launch) openRules() (params []string) {
+	rules := 0
+	add := func(protocol string, from, to int, source, anywhere string) {
+		rules++
+		rule := fmt.Sprintf("IpPermissions.%d.", rules)
+		params = append(params, rule+"IpProtocol", protocol, rule+"FromPort", strconv.Itoa(from), rule+"ToPort", strconv.Itoa(to), rule+source, anywhere)
+	}
+	for _, p := range l.ports {
+		if !l.ipv6Only {
+			add(p.protocol, p.from, p.to, "IpRanges.1.CidrIp", "0.0.0.0/0")
+		}
+		if l.hasIPv6 {
+			add(strings.Replace(p.protocol, "icmp", "icmpv6", 1), p.from, p.to, "Ipv6Ranges.1.CidrIpv6", "::/0")
+		}
+	}
+	return params
 }
 
 func (l *launch) runInstance(ctx context.Context, keyName, group string) (*instance, error) {

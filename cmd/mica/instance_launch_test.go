@@ -245,3 +245,18 @@ func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	r.SetArgs(args)
 	return r.ExecuteContext(t.Context())
 }
+
+func TestOpenRulesCoverBothFamilies(t *testing.T) {
+	var l launch
+	var err error
+	if l.ports, err = parsePorts("icmp"); err != nil {
+		t.Fatal(err)
+	}
+	for want, subnet := range map[string][2]bool{"icmp 0.0.0.0/0": {}, "icmp 0.0.0.0/0 icmpv6 ::/0": {true, false}, "icmpv6 ::/0": {true, true}} {
+		l.hasIPv6, l.ipv6Only = subnet[0], subnet[1]
+		got := slices.DeleteFunc(l.openRules(), func(p string) bool { return strings.HasPrefix(p, "IpPermissions") || p == "-1" })
+		if strings.Join(got, " ") != want {
+			t.Errorf("got %q, want %s", got, want)
+		}
+	}
+}
