@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ type listedInstance struct {
 	ID        string    `json:"id"`
 	State     string    `json:"state"`
 	Reason    string    `json:"state_reason,omitempty"`
+	Impaired  bool      `json:"impaired,omitempty"` // a status check fails
 	Type      string    `json:"type"`
 	Image     string    `json:"image_id"`
 	PublicIP  string    `json:"public_ip"`
@@ -60,8 +62,11 @@ func listInstances(cmd *cobra.Command, all bool) error {
 		return err
 	}
 	var rows []listedInstance
+	impaired := c.impairedInstances(cmd.Context())
 	for _, i := range found {
-		rows = append(rows, i.listed())
+		row := i.listed()
+		row.Impaired = impaired[i.ID]
+		rows = append(rows, row)
 	}
 	slices.SortFunc(rows, func(a, b listedInstance) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	switch {
@@ -75,6 +80,24 @@ func listInstances(cmd *cobra.Command, all bool) error {
 	return nil
 }
 
+// impairedInstances returns the running instances whose guest or host does not work. A user who may not ask gets none.
+func (c *awsClient) impairedInstances(ctx context.Context) map[string]bool {
+	var out struct {
+		Statuses []struct {
+			ID       string `xml:"instanceId"`
+			Instance string `xml:"instanceStatus>status"`
+			System   string `xml:"systemStatus>status"`
+		} `xml:"instanceStatusSet>item"`
+	}
+	_ = c.ec2(ctx, "DescribeInstanceStatus", &out)
+
+	impaired := map[string]bool{}
+	for _, s := range out.Statuses {
+		impaired[s.ID] = s.Instance == "impaired" || s.System == "impaired"
+	}
+	return impaired
+}
+
 // printInstances prints the table, and below it the reason of each instance that Mica stopped or terminated.
 func printInstances(cmd *cobra.Command, rows []listedInstance) {
 	t := newTable(cmd)
@@ -82,6 +105,9 @@ func printInstances(cmd *cobra.Command, rows []listedInstance) {
 	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}})
 	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id"})
 	for _, i := range rows {
+		if i.Impaired {
+			i.State += " (impaired)"
+		}
 		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone, i.ID})
 	}
 	t.Render()
