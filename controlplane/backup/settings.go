@@ -129,8 +129,9 @@ func (s *Service) acquire(ctx context.Context, p *model.BackupPlan, place string
 	} else if err != nil {
 		return r, apierr.New("InvalidRequest", "%s cannot be used: %v", place, err)
 	}
-	if r.id = found.Id; found.Owner == p.Owner {
-		return r, nil
+	r.id = found.Id
+	if err := s.refuseOwnBucket(ctx, r); err != nil || found.Owner == p.Owner {
+		return r, err
 	}
 	ours, err := s.mayClaim(ctx, p, r, found)
 	if err != nil {

@@ -165,3 +165,21 @@ func TestSyncInBoundedMemory(t *testing.T) {
 		t.Logf("the %s's peak memory is %d MiB", name, peak>>10)
 	}
 }
+
+func TestOwnBucketIsNoPlaceForBackups(t *testing.T) {
+	m := Start(t, Options{})
+	m.Stop()
+	m.Extra["AWS_ACCESS_KEY_ID"], m.Extra["AWS_SECRET_ACCESS_KEY"] = AccessKey, SecretKey
+	m.Up()
+	m.runIn(t.TempDir(), "aws", "--endpoint-url", "http://"+m.HTTP, "s3", "mb", "s3://backups")
+
+	var out string
+	var err error
+	testkit.Wait(t, patience, "the host", func() bool {
+		out, err = m.asUser("backup", "on", "s3://backups/mica?endpoint=http://"+m.HTTP+"&region="+Region)
+		return !strings.Contains(out, "No host")
+	})
+	if err == nil || !strings.Contains(out, "belongs to this cloud") {
+		t.Errorf("%v: %s", err, out)
+	}
+}
