@@ -40,7 +40,7 @@ func (s *Store) Arrived(volume string) (int64, error) {
 // Receive makes a volume's file of what another host sends, in place of one that is here: that is
 // of an older move. image is the digest of the image that it overlays, empty for none. Nothing is
 // changed before all is there and durable. The number of the move is written last: without it, the
-// file is sent again.
+// file is sent again. The caller first replaces the volume's Companions.
 func (s *Store) Receive(ctx context.Context, volume, image string, move int64, in io.Reader) error {
 	return s.arrive(ctx, volume, image, move, in, "")
 }
@@ -79,7 +79,7 @@ func (s *Store) arrive(ctx context.Context, volume, image string, move int64, in
 		}
 	}
 	defer s.lockVolume(volume)()
-	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path), s.ForgetMemory(volume)); err != nil {
+	if err := errors.Join(remove(beside(path, moveExtension)), forgetSource(path)); err != nil {
 		return err
 	}
 	if err := commit(tmp, path, 0o600); err != nil {

@@ -12,8 +12,8 @@ import (
 func writeSparse(f *os.File, r io.Reader) error {
 	block, zeros := make([]byte, 1<<20), make([]byte, 1<<20)
 	for size := int64(0); ; {
-		n, err := io.ReadFull(r, block)
-		end := errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+		n, err := readBlock(r, block)
+		end := errors.Is(err, io.EOF)
 		if err != nil && !end {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/longlock"
 )
 
 const (
@@ -31,7 +32,7 @@ type Store struct {
 	shared sync.RWMutex // held for writing while an image is deleted, so that no volume of it is born meanwhile
 
 	// One writer a volume: a volume's lock is chosen by its id, and a few may share one.
-	locks [64]sync.Mutex
+	locks [64]longlock.Mutex
 }
 
 // Open opens the store under dir (images in dir/images, volumes in dir/volumes),

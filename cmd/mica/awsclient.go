@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -96,19 +95,6 @@ func (c *awsClient) once(ctx context.Context, service, method, path string, head
 func refusal(status int, body []byte) error {
 	if e := apierr.FromResponse(status, body); e != nil {
 		return e
-	}
-	var query struct {
-		Error struct{ Code, Message string }
-	}
-	if xml.Unmarshal(body, &query) == nil && query.Error.Code != "" {
-		return &apierr.Error{Code: query.Error.Code, Message: query.Error.Message, Status: status}
-	}
-	var e struct {
-		Code    string `json:"__type"`
-		Message string
-	}
-	if json.Unmarshal(body, &e) == nil && e.Code != "" {
-		return &apierr.Error{Code: e.Code, Message: e.Message, Status: status}
 	}
 	return errors.New(message(body))
 }

@@ -103,7 +103,7 @@ func (r *cloudRestore) source(place string) (*backup.Source, error) {
 // open reads a saved state with the keys that it contains, and those of this machine's key file.
 func (r *cloudRestore) open(name string, saved []byte) (*backup.Saved, error) {
 	keys := new(seal.Keyring)
-	info, replica, err := daemon.ReadState(saved, func(info cluster.BackupInfo) (*seal.Keyring, error) {
+	info, replica, err := cluster.ReadState(saved, func(info cluster.BackupInfo) (*seal.Keyring, error) {
 		if info.Secrets != nil {
 			return keys, keys.Add(info.Secrets.KeyFile)
 		}

@@ -187,11 +187,12 @@ can impersonate a server to hosts and API clients. If you no longer control its 
 `
 
 func clusterRemoveCommand() *cobra.Command {
-	var force bool
+	var force, lost, dryRun bool
 	c := &cobra.Command{
 		Use: "remove SERVER|HOST", Short: "Permanently remove a server or a host from the cluster", Args: cobra.ExactArgs(1),
 		Long: "Remove a server or a host from the cluster. Its certificate is rejected immediately, including on open\n" +
 			"connections, and a server loses its vote. A server that is needed for the quorum is removed only with --force.\n" +
+			"A server that has the only copy of S3 buckets is removed only with --lost.\n" +
 			"To rejoin, the machine needs an empty data directory and a new token.\n\n" +
 			"Instances on a removed host keep running, so stop or migrate them first. A removed server still has the CA key\n" +
 			"on its disk. Run `mica cluster authority replace` to invalidate that key.",
@@ -200,9 +201,19 @@ func clusterRemoveCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			var out cluster.Removal
+			if dryRun {
+				if err = c.do(cmd.Context(), http.MethodGet, "/v1/members/"+args[0]+"/removal", nil, &out); err == nil {
+					printLoss(cmd.OutOrStdout(), dryRunHeading, out.Loss)
+				}
+				return err
+			}
+
 			for try := 0; ; try++ {
-				var out cluster.Removal
-				err := c.do(cmd.Context(), http.MethodDelete, fmt.Sprintf("/v1/members/%s?force=%t", args[0], force), nil, &out)
+				err := c.do(cmd.Context(), http.MethodDelete, fmt.Sprintf("/v1/members/%s?force=%t&lost=%t", args[0], force, lost), nil, &out)
+				if err == nil {
+					printLoss(cmd.OutOrStdout(), "Removed "+args[0]+".", out.Loss)
+				}
 				if err == nil && out.KeepsAuthority {
 					fmt.Fprintf(cmd.ErrOrStderr(), keepsAuthority, args[0])
 				}
@@ -219,6 +230,8 @@ func clusterRemoveCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&force, "force", false, "remove the server even if the cluster loses its quorum")
+	c.Flags().BoolVar(&lost, "lost", false, "remove the server even if it has the only copy of S3 buckets")
+	c.Flags().BoolVar(&dryRun, "dry-run", false, "only show what would be lost")
 	return c
 }
 

@@ -29,6 +29,11 @@ func printOverview(cmd *cobra.Command, o *cluster.Overview) {
 		t.AppendRow(table.Row{s.ID, s.Name, s.Address, s.Role(), healthOf(&s), int64(o.Commit) - int64(min(s.Last, o.Commit)), s.Version})
 	}
 	t.Render()
+	for _, s := range o.Servers {
+		if s.OnlyBuckets > 0 && len(o.Servers) > 1 {
+			fmt.Fprintf(cmd.OutOrStdout(), "only %s (%s) has the objects of %s\n", s.Name, s.ID, counted(s.OnlyBuckets, "S3 bucket"))
+		}
+	}
 	if wrong := wrongClocks(o); len(wrong) > 0 {
 		fmt.Fprintf(cmd.OutOrStdout(), "%s: %s\n", strings.Join(wrong, "; "), setClock)
 	}

@@ -41,7 +41,8 @@ func diagnose(cmd *cobra.Command, cfg *daemon.Config, asJSON, fix bool) error {
 	look := func() []doctor.Check {
 		return slices.Concat(daemon.HostChecks(cmd.Context(), cfg), []doctor.Check{unknownGuests(cfg)}, certificateChecks(cmd, cfg),
 			hostsPassedOver(cmd), lanChecks(cmd), vpnChecks(cmd), balancerChecks(cmd), edgeChecks(cmd), inventoryChecks(cmd), migrationChecks(cmd),
-			nameChecks(cmd), serversClocks(cmd), backupsCheck(cmd), permissionChecks(cmd), daemon.TelemetryChecks(cfg.DataDir))
+			nameChecks(cmd), serversClocks(cmd), backupsCheck(cmd), copiesChecks(cmd), permissionChecks(cmd),
+			daemon.TelemetryChecks(cfg.DataDir))
 	}
 	checks := look()
 	if fix {

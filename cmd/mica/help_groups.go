@@ -9,9 +9,9 @@ import (
 
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
 var helpGroups = []struct{ title, commands string }{
-	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback clone cd hardware auto-stop"},
+	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback clone job cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpn account class quota"},
-	{"Operate the cloud", "host lan instance rebalance encryption cluster token backup mail"},
+	{"Operate the cloud", "host lan instance volume rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
 	{"Troubleshoot", "doctor explain events log experiment"},
 	{"Set up and run Mica", "init up down server agent guardian lab"},

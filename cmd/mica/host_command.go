@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"net/http"
 	"slices"
@@ -17,7 +18,7 @@ import (
 )
 
 func hostCommand() *cobra.Command {
-	c := &cobra.Command{Use: "host", Short: "List, cordon, drain and remove hosts"}
+	c := &cobra.Command{Use: "host", Short: "List, cordon, drain, retire and remove hosts"}
 	c.AddCommand(
 		withJSON(onAdmin(&cobra.Command{Use: "list", Short: "List hosts with their state and capacity", Args: cobra.NoArgs}, listHosts)),
 		withJSON(onAdmin(&cobra.Command{Use: "show HOST", Short: "Show a host's details and instances", Args: cobra.ExactArgs(1)}, showHost)),
@@ -29,7 +30,7 @@ func hostCommand() *cobra.Command {
 				"`mica host list` shows the differences.",
 		}, changeHost("approve")),
 		deviceCommand(), cpuModelCommand(),
-		drainCommand(), setHostCommand(), removeHostCommand(), followCommand(),
+		drainCommand(), setHostCommand(), retireHostCommand(), removeHostCommand(), restoreHostCommand(), followCommand(),
 	)
 	return c
 }
@@ -141,6 +142,9 @@ func showHost(cmd *cobra.Command, c *adminClient, args []string) error {
 	for _, i := range h.Instances {
 		fmt.Fprintf(w, "  instance    %s %q %s of account %s\n", i.ID, i.Name, i.State, i.Account)
 	}
+	if len(h.Only) > 0 {
+		printLoss(w, "If this host were lost:", h.Only)
+	}
 	return nil
 }
 
@@ -166,22 +170,14 @@ func drainCommand() *cobra.Command {
 			"migrated, or whose migration fails twice, is stopped with the state reason Server.ScheduledStop and an\n" +
 			"explanation.\n\n" +
 			"The volumes of stopped instances stay on the host. You can start those instances again after you uncordon the\n" +
-			"host.",
+			"host. `mica host retire` moves them too.",
 		Example: "  mica host drain h1 --wait",
 	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
 		var out adminapi.HostChange
 		if err := c.do(cmd.Context(), http.MethodPost, fmt.Sprintf("/v1/hosts/%s/drain?stop=%t", args[0], stop), nil, &out); err != nil {
 			return err
 		}
-		for _, id := range out.Moving {
-			fmt.Fprintf(cmd.OutOrStdout(), "moving %s\n", id)
-		}
-		for _, id := range out.Waiting {
-			fmt.Fprintf(cmd.OutOrStdout(), "queued %s\n", id)
-		}
-		for _, id := range out.Stopped {
-			fmt.Fprintf(cmd.OutOrStdout(), "stopping %s %s\n", id, out.Why[id])
-		}
+		printDrain(cmd.OutOrStdout(), out)
 		if !wait {
 			return nil
 		}
@@ -192,18 +188,23 @@ func drainCommand() *cobra.Command {
 	return c
 }
 
-// untilEmpty waits until a host has no guests.
 func (c *adminClient) untilEmpty(ctx context.Context, host string) error {
-	for {
+	return poll(ctx, func() (bool, error) {
 		var h adminapi.HostDetail
-		if err := c.do(ctx, http.MethodGet, "/v1/hosts/"+host, nil, &h); err != nil || len(h.Instances) == 0 {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(200 * time.Millisecond):
-		}
+		err := c.do(ctx, http.MethodGet, "/v1/hosts/"+host, nil, &h)
+		return len(h.Instances) == 0, err
+	})
+}
+
+func printDrain(w io.Writer, out adminapi.HostChange) {
+	for _, id := range out.Moving {
+		fmt.Fprintf(w, "moving %s\n", id)
+	}
+	for _, id := range out.Waiting {
+		fmt.Fprintf(w, "queued %s\n", id)
+	}
+	for _, id := range out.Stopped {
+		fmt.Fprintf(w, "stopping %s %s\n", id, out.Why[id])
 	}
 }
 
@@ -237,32 +238,6 @@ func setHostCommand() *cobra.Command {
 	c.Flags().IntVar(&cpu, "cpu-ratio", 0, "`number` of vCPUs that can be allocated per host CPU, up to 1000; 0 uses the cluster's --cpu-overcommit")
 	c.Flags().Float64Var(&memory, "memory-ratio", 0, "memory that can be allocated, as a `ratio` of the host's memory, up to 10; "+
 		"0 uses the cluster's --memory-overcommit")
-	return c
-}
-
-func removeHostCommand() *cobra.Command {
-	var lost, yes bool
-	c := onAdmin(&cobra.Command{
-		Use: "remove HOST", Short: "Permanently remove an empty or lost host", Args: cobra.ExactArgs(1),
-		Long: "Remove a host from the cluster. The host must be cordoned and have no instances or volumes. It cannot rejoin\n" +
-			"with the same ID.\n\n" +
-			"Use --lost for a host that is down and will not return. Each volume with a snapshot that other hosts can reach\n" +
-			"is restored from its latest snapshot, and the instances that were running on those volumes start on other\n" +
-			"hosts. All other instances on the host are terminated and their volumes are deleted.",
-		Example: "  mica host remove h1\n" +
-			"  mica host remove h2 --lost",
-	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
-		path := "/v1/hosts/" + args[0]
-		if lost {
-			if !yes && !confirm(cmd, fmt.Sprintf("Data written on %s since the last snapshots of its volumes will be lost. Continue?", args[0])) {
-				return errors.New("nothing was changed")
-			}
-			path += "?lost=true"
-		}
-		return c.do(cmd.Context(), http.MethodDelete, path, nil, nil)
-	})
-	c.Flags().BoolVar(&lost, "lost", false, "remove a host that is permanently down, and give up the data on it")
-	c.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	return c
 }
 

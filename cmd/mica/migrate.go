@@ -24,9 +24,10 @@ func migrateCommand() *cobra.Command {
 	var to string
 	var wait bool
 	c := onAdmin(&cobra.Command{
-		Use: "migrate NAME|ID", Short: "Live-migrate a running instance to another host", Args: cobra.ExactArgs(1),
+		Use: "migrate NAME|ID", Short: "Move a running or stopped instance to another host", Args: cobra.ExactArgs(1),
 		Long: "Move a running instance to another host in the same zone without stopping it. Its network connections stay\n" +
-			"open. Volumes on the host's local disk are copied, and volumes on shared storage are not.\n\n" +
+			"open. Volumes on the host's local disk are copied, and volumes on shared storage are not.\n" +
+			"A stopped instance stays stopped, and only its volumes move.\n\n" +
 			"If either host fails during the migration, the instance either keeps running on one of them or reports why it\n" +
 			"stopped.",
 		Example: "  mica instance migrate web\n" +
@@ -39,6 +40,13 @@ func migrateCommand() *cobra.Command {
 		var m adminapi.Migration
 		if err := c.do(cmd.Context(), http.MethodPost, path, nil, &m); err != nil {
 			return err
+		}
+		if len(m.Volumes) > 0 {
+			fmt.Fprintf(cmd.OutOrStdout(), "moving the volumes of %s from %s to %s\n", m.Instance, m.From, m.To)
+			if !wait {
+				return nil
+			}
+			return c.followVolumes(cmd, m.To, m.Volumes...)
 		}
 		fmt.Fprintf(cmd.OutOrStdout(), "migrating %s from %s to %s, as boot %d (%s)\n", m.Instance, m.From, m.To, m.Epoch, m.Why)
 		if !wait {

@@ -31,12 +31,13 @@ func askToProceed(cmd *cobra.Command, yes bool, question string) error {
 }
 
 func rollbackCommand() *cobra.Command {
-	var yes bool
+	var yes, dryRun bool
 	c := &cobra.Command{
 		Use: "rollback INSTANCE [SNAPSHOT]", Short: "Return an instance to a snapshot", Args: cobra.RangeArgs(1, 2),
 		Long: "Restore all volumes of an instance from a snapshot, by default the newest. Everything written since then is lost.\n" +
 			"A running instance restarts, and a stopped instance stays stopped. The command first says what will happen.\n\n" +
-			"The old volumes are deleted last. If the command is interrupted, run it again.",
+			"The rollback runs on the server, and continues if this command ends; `mica job list` shows it. The old volumes are\n" +
+			"deleted only after the snapshot has been read.",
 		Example: "  mica rollback web\n" +
 			"  mica rollback web before-upgrade --yes",
 		ValidArgsFunction: completeInstanceAndSnapshot,
@@ -53,18 +54,23 @@ func rollbackCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintln(cmd.ErrOrStderr(), strings.Join(plan.Effects(), "\n"))
+			fmt.Fprintln(cmd.ErrOrStderr(), strings.Join(plan.Effects, "\n"))
+			if dryRun {
+				fmt.Fprintln(cmd.OutOrStdout(), dryRunHeading)
+				return nil
+			}
 			if err := askToProceed(cmd, yes, "Roll back?"); err != nil {
 				return err
 			}
-			if err := c.RollBack(cmd.Context(), plan); err != nil {
+			if _, err := c.Run(cmd.Context(), plan); err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Rolled %s back to %q.\n", args[0], plan.Snapshot.Name)
+			fmt.Fprintf(cmd.OutOrStdout(), "Rolled %s back to %q.\n", args[0], plan.SnapshotName)
 			return nil
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	c.Flags().BoolVar(&dryRun, "dry-run", false, "only say what would happen")
 	clientFlags(c)
 	return c
 }
@@ -73,7 +79,7 @@ func cloneCommand() *cobra.Command {
 	var from string
 	c := &cobra.Command{
 		Use: "clone INSTANCE NAME", Short: "Launch a copy of an instance", Args: cobra.ExactArgs(2),
-		Long: "Launch a new instance with copies of all volumes, and the same type, subnet, key pair, role, user data and tags.\n" +
+		Long: "Launch a new instance with copies of all volumes, and the same settings, user data and tags.\n" +
 			"The original keeps running. The clone gets its own copy of a security group that was created for the original's launch.\n\n" +
 			"The clone has a new instance ID, so cloud-init creates new SSH host keys and runs the user data again.",
 		Example: "  mica clone web web2\n" +
@@ -92,11 +98,14 @@ func cloneCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			id, err := c.Clone(cmd.Context(), plan)
+			for _, effect := range plan.Effects {
+				fmt.Fprintln(cmd.ErrOrStderr(), effect)
+			}
+			job, err := c.Run(cmd.Context(), plan)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s (%s) is running.\n", args[1], id)
+			fmt.Fprintf(cmd.OutOrStdout(), "%s (%s) is running.\n", args[1], job.Result)
 			return nil
 		},
 	}

@@ -17,6 +17,7 @@ var automation = []step{
 	scanned(store.Events, func(e *model.Event) string { return e.Account }),
 	indexed(store.Deliveries, ""),
 	prefixed(store.EventRules, "id", "EventBridge rules"),
+	indexed(store.Jobs, ""),
 	indexed(store.Faults, ""),
 	indexed(store.Experiments, ""),
 	indexed(store.ExperimentTemplates, "Experiment templates"),

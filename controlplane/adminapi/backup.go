@@ -3,9 +3,11 @@ package adminapi
 import (
 	"encoding/json"
 	"net/http"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
 )
 
 func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
@@ -38,8 +40,20 @@ func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {
 		return a.Backups.Status(r.Context())
 	}))
 	handle("DELETE /v1/backups/copy", answer(func(r *http.Request) (any, error) { return nil, a.Backups.EndCopy(r.Context()) }))
-	handle("POST /v1/backups/restore", withBody(func(r *http.Request, in backup.Request) (any, error) { return a.Backups.Restore(r.Context(), in) }))
+	handle("POST /v1/backups/restore", withBody(a.restoreFromBackup))
 	handle("GET /v1/backups/progress", answer(func(*http.Request) (any, error) { return a.Backups.Progress(), nil }))
+}
+
+// restoreFromBackup also accepts the name of an instance that still exists.
+func (a *API) restoreFromBackup(r *http.Request, in backup.Request) (any, error) {
+	if !ids.Valid(ids.Instance, in.ID) && !strings.HasPrefix(in.ID, "vol-") {
+		i, err := find(a.DB.Stale(), in.ID)
+		if err != nil {
+			return nil, err
+		}
+		in.ID = i.ID
+	}
+	return a.Backups.Restore(r.Context(), in)
 }
 
 // withBody is answer for a request with a small body of JSON.

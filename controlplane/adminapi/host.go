@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -26,7 +27,7 @@ func (a *API) registerHosts(handle func(pattern string, h http.HandlerFunc)) {
 	handle("POST /v1/hosts/{id}/approve", answer(a.onHost("ApproveHost", func(tx *store.Tx, id string) ([]string, error) { return nil, lifecycle.Approve(tx, id) })))
 	handle("POST /v1/hosts/{id}/drain", answer(a.drain))
 	handle("POST /v1/hosts/{id}/start-drained", withBody(a.startDrained))
-	handle("DELETE /v1/hosts/{id}", answer(a.removeHost))
+	a.registerHostData(handle)
 	handle("GET "+PathCPUModels, answer(a.cpuModels))
 	handle("PUT "+PathCPUModels, withBody(a.setCPUModel))
 	handle("GET "+PathEncryption, answer(a.encryption))
@@ -56,6 +57,8 @@ func (h *HostView) State() string {
 	switch {
 	case !h.Up:
 		return "down"
+	case h.Retiring:
+		return "retiring"
 	case h.Draining:
 		return "draining"
 	case h.Cordoned:
@@ -76,6 +79,8 @@ type HostDetail struct {
 	Instances    []InstanceView // that are on it
 	Volumes      int            // files of instances, running and stopped
 	Reservations map[string]int // free slots, by capacity reservation
+	// Only is the data that has no current copy on another machine.
+	Only []copies.Item `json:",omitempty"`
 }
 
 func hostView(r store.Reader, h *model.Host) HostView {
@@ -145,6 +150,7 @@ func (a *API) host(r *http.Request) (any, error) {
 		}
 	}
 	slices.SortFunc(out.Instances, func(x, y InstanceView) int { return strings.Compare(x.ID, y.ID) })
+	out.Only = copies.Without(v, copies.Machine{Host: h.ID})
 	for range store.Volumes.By(v, "host", h.ID) {
 		out.Volumes++
 	}
@@ -195,6 +201,8 @@ type HostChange struct {
 	Waiting []string `json:"waiting,omitempty"` // those that move when others have
 	// Why some are stopped and not moved.
 	Why map[string]string `json:"why,omitempty"`
+	// Loss is what the command destroys, or restores from an earlier snapshot.
+	Loss []copies.Item `json:"loss,omitempty"`
 }
 
 // onHost makes a handler of an audited change of one host.
@@ -212,29 +220,6 @@ func (a *API) onHost(action string, change func(*store.Tx, string) ([]string, er
 		})
 		return out, err
 	}
-}
-
-func (a *API) removeHost(r *http.Request) (any, error) {
-	lost := r.URL.Query().Get("lost") == "true"
-	return a.onHost("RemoveHost", func(tx *store.Tx, id string) ([]string, error) {
-		if lost {
-			if err := a.giveUp(tx, id); err != nil {
-				return nil, err
-			}
-		}
-		if err := lifecycle.Remove(tx, id); err != nil || a.ShutOut == nil {
-			return nil, err
-		}
-		return nil, a.ShutOut(tx, id)
-	})(r)
-}
-
-// giveUp brings back what there are snapshots of, and lets go of the rest.
-func (a *API) giveUp(tx *store.Tx, host string) error {
-	if _, err := lifecycle.Revive(tx, host, a.Placement); err != nil {
-		return err
-	}
-	return lifecycle.GiveUp(tx, host)
 }
 
 // drain empties a host: by moving what runs, or by stopping it all.

@@ -16,6 +16,8 @@ type Migration struct {
 	To       string `json:"to"`
 	Epoch    int64  `json:"epoch"` // of the boot that it moves to
 	Why      string `json:"why"`   // that host
+	// Volumes are set instead of Epoch for a stopped instance. They are being copied.
+	Volumes []string `json:"volumes,omitempty"`
 }
 
 // migrate begins to move an instance to another host.
@@ -26,13 +28,13 @@ func (a *API) migrate(r *http.Request) (any, error) {
 		if err != nil {
 			return err
 		}
-		to := r.URL.Query().Get("to")
-		if to != "" {
-			h, err := findHost(tx, to)
-			if err != nil {
-				return err
-			}
-			to = h.ID
+		to, err := requestedHost(tx, r)
+		if err != nil {
+			return err
+		}
+		if lifecycle.State(tx, i) == model.StateStopped {
+			out, err = a.moveStopped(tx, i, to)
+			return err
 		}
 		b, err := lifecycle.Migrate(tx, i.ID, to, "operator", a.Placement)
 		if err != nil {
@@ -41,6 +43,17 @@ func (a *API) migrate(r *http.Request) (any, error) {
 		out = Migration{Instance: i.ID, From: b.Move.From, To: b.Host, Epoch: b.Epoch, Why: b.Placement}
 		return nil
 	})
+	return out, err
+}
+
+func (a *API) moveStopped(tx *store.Tx, i *model.Instance, to string) (out Migration, err error) {
+	out.Instance = i.ID
+	for v := range store.Volumes.By(tx, "instance", i.ID) {
+		if out.Volumes = append(out.Volumes, v.ID); v.ID == i.RootVolume {
+			out.From = v.Host
+		}
+	}
+	out.To, err = lifecycle.MoveStopped(tx, i, to, a.Placement)
 	return out, err
 }
 

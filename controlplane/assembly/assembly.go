@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/healthcheck"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
@@ -101,7 +102,7 @@ func New(c Config) (*Server, error) {
 	loops.Services = append(append(loops.Services, cpumodel.Loop(), tunnels.Loop(), ledger.Loop(c.Hosts.Lease)), rebalancer.Loops()...)
 	loops.Services = append(loops.Services, (&healthcheck.Checker{Reach: c.HealthCheckReach}).Loop())
 	loops.Services = append(loops.Services, services.Remover(c.Services).Loop())
-	loops.Services = append(loops.Services, classes.Loop())
+	loops.Services = append(loops.Services, classes.Loop(), retire.Loop(c.Hosts, c.Placement))
 	bus := &eventbus.Bus{DB: s.DB, Targets: c.Targets, Log: c.Log, Every: busEvery}
 	s.leads = []func(context.Context){c.Hosts.Watch, loops.Run, bus.Run}
 	return s, nil

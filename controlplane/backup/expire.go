@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -42,12 +43,23 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 // expired returns the backups that the plan no longer keeps. It keeps
 //   - the newest Keep backups that hold data,
 //   - the newest Keep backups that are complete and undamaged,
-//   - for each existing volume and bucket, the newest backup with a usable copy of it, and
+//   - for each existing volume and bucket, the newest backup with a usable copy of it or of a volume that it replaced,
+//   - the backups of the cloud that this one was restored from, for as long as that cloud may still be running, and
 //   - the newest backup of all, to show its outcome.
 func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 	holding, complete, covered := 0, 0, map[string]bool{}
+	inherited := time.Since(p.Restore.Begun) < takeOverAfter
+	heirs := map[string]*model.Volume{} // by the volumes that have held its disk
+	for v := range store.Volumes.List(r) {
+		for _, id := range append([]string{v.ID}, copies.Ancestors(r, v)...) {
+			if v.State != model.VolumeDeleting && (heirs[id] == nil || id == v.ID) {
+				heirs[id] = v
+			}
+		}
+	}
+
 	for n, b := range newestFirst(r) {
-		keep := n == 0 || b.Open()
+		keep := n == 0 || b.Open() || inherited && b.Begun.Before(p.Restore.Begun)
 		if holdsData(b) {
 			holding++
 			keep = keep || holding <= p.Keep
@@ -57,8 +69,8 @@ func expired(r store.Reader, p *model.BackupPlan) (out []*model.Backup) {
 			keep = keep || complete <= p.Keep
 		}
 		for _, s := range readable(r, b.ID) {
-			if v := store.Volumes.Get(r, s.Volume); holdsData(b) && s.Usable() && !covered[s.Volume] && v != nil && v.State != model.VolumeDeleting {
-				covered[s.Volume], keep = true, true
+			if v := heirs[s.Volume]; holdsData(b) && s.Usable() && v != nil && !covered[v.ID] {
+				covered[v.ID], keep = true, true
 			}
 		}
 		for id, a := range b.Buckets {

@@ -3,7 +3,6 @@ package backup
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/services/relaunch"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -54,7 +54,10 @@ func optional[T comparable](v T) *T {
 
 // markCopy has a new volume restored with its firmware files, and gives it the original's tags.
 func markCopy(tx *store.Tx, id string, original *model.Volume) error {
-	return edit(tx, store.Volumes, id, func(v *model.Volume) { v.Restore, v.Tags = model.RestoreLoading, copyTags(original.Tags, original.ID) })
+	return edit(tx, store.Volumes, id, func(v *model.Volume) {
+		v.Restore, v.Filled, v.Tags = model.RestoreLoading, tx.Now(), copyTags(original.Tags, original.ID)
+		delete(v.Tags, model.TagOrigin)
+	})
 }
 
 func (s *Service) copyVolume(ctx context.Context, tx *store.Tx, src *source, zone string, out *Restored) error {
@@ -142,33 +145,23 @@ func imageFor(tx *store.Tx, src *source) *model.Image {
 	return image
 }
 
-// launchLike returns a launch with the original's type, user data, subnet, groups and profile, as far as these exist.
+// launchLike returns a launch with the original's settings, subnet and groups, as far as these exist.
 func launchLike(r store.Reader, src *source, out *Restored) *gen.RunInstancesRequest {
-	i, m := src.instance, src.instance.Metadata
-	in := &gen.RunInstancesRequest{
-		MinCount: new(int64(1)), MaxCount: new(int64(1)), InstanceType: &i.Type, UserData: optional(base64.StdEncoding.EncodeToString(i.UserData)),
-		InstanceInitiatedShutdownBehavior: optional(i.ShutdownAction),
-		MetadataOptions: &gen.InstanceMetadataOptionsRequest{
-			HttpTokens: optional(m.HTTPTokens), HttpPutResponseHopLimit: optional(int64(m.HopLimit)), HttpEndpoint: optional(m.HTTPEndpoint), InstanceMetadataTags: optional(m.InstanceTags),
-		},
-	}
+	i := src.instance
+	in := relaunch.Request(r, i)
 	if store.Subnets.Get(r, i.SubnetID) == nil {
 		out.Notes = append(out.Notes, "the subnet "+i.SubnetID+" no longer exists: the copy is in the default VPC")
-		in.Placement = &gen.Placement{AvailabilityZone: &i.Zone}
+		in.Placement.AvailabilityZone, in.PrivateDnsNameOptions = &i.Zone, nil
 	} else if primary := store.Interfaces.Get(src.then, i.Interfaces[0]); primary != nil {
 		groups := slices.DeleteFunc(slices.Clone(primary.Groups), func(g string) bool { return store.SecurityGroups.Get(r, g) == nil })
 		if len(groups) < len(primary.Groups) {
 			out.Notes = append(out.Notes, "some security groups no longer exist")
 		}
-		in.NetworkInterfaces = []*gen.InstanceNetworkInterfaceSpecification{{
-			DeviceIndex: new(int64(0)), SubnetId: &i.SubnetID, Groups: groups, AssociatePublicIpAddress: new(primary.AutoPublicIP || primary.PublicIP.IsValid()),
-		}}
+		spec := relaunch.Interface(primary)
+		spec.Groups, in.NetworkInterfaces = groups, []*gen.InstanceNetworkInterfaceSpecification{spec}
 	}
 	if len(i.Interfaces) > 1 {
 		out.Notes = append(out.Notes, "the copy has only the primary network interface")
-	}
-	if store.InstanceProfiles.Get(r, i.Profile.Profile) != nil {
-		in.IamInstanceProfile = &gen.IamInstanceProfileSpecification{Arn: &i.Profile.ARN}
 	}
 	return in
 }

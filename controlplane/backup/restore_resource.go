@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -142,6 +143,13 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 	for _, x := range snapshotsOf(src.then, b.ID) {
 		held[x.Volume] = x
 	}
+	if v := store.Volumes.Get(src.then, id); v != nil && held[id] == nil { // the backup may be from before a rollback
+		for _, point := range copies.Points(src.then, v) {
+			if point.Snapshot.Backup == b.ID {
+				held[id] = point.Snapshot
+			}
+		}
+	}
 	if ids.Valid(ids.Volume, id) && held[id] == nil {
 		return nil, "", nil
 	}
@@ -150,7 +158,7 @@ func (s *Service) sourceIn(ctx context.Context, p *model.BackupPlan, b *model.Ba
 	}
 	if ids.Valid(ids.Volume, id) {
 		x := held[id]
-		src.volumes = []*model.Volume{cmp.Or(store.Volumes.Get(src.then, id), &model.Volume{ID: id, Owned: x.Owned, SizeGiB: x.SizeGiB, Type: "gp3"})}
+		src.volumes = []*model.Volume{cmp.Or(store.Volumes.Get(src.then, id), store.Volumes.Get(s.DB.Stale(), id), &model.Volume{ID: id, Owned: x.Owned, SizeGiB: x.SizeGiB, Type: "gp3"})}
 	} else if src.instance = store.Instances.Get(src.then, id); hasRoot(src.then, src.instance) {
 		src.volumes = append([]*model.Volume{store.Volumes.Get(src.then, src.instance.RootVolume)}, lifecycle.DataVolumes(src.then, src.instance)...)
 	} else {
@@ -193,13 +201,25 @@ func stillThere(r store.Reader, src *source) error {
 	return nil
 }
 
+// present returns the volume that now holds a disk of the backup, or nil. A rollback may have given the disk another volume.
+func present(r store.Reader, src *source, then *model.Volume) *model.Volume {
+	if src.instance != nil {
+		for v := range store.Volumes.By(r, "instance", src.instance.ID) {
+			if v.ID == then.ID || slices.Contains(copies.Ancestors(r, v), then.ID) {
+				return v
+			}
+		}
+	}
+	return store.Volumes.Get(r, then.ID)
+}
+
 // revertible returns the present volumes whose content a restore in place replaces, or says why it cannot.
 func revertible(r store.Reader, src *source) (volumes []*model.Volume, err error) {
 	refuse := func(format string, args ...any) ([]*model.Volume, error) {
 		return nil, apierr.New("IncorrectState", format, args...)
 	}
 	for _, then := range src.volumes {
-		v := store.Volumes.Get(r, then.ID)
+		v := present(r, src, then)
 		if v == nil || v.State == model.VolumeDeleting || v.Bin.Holds() {
 			return refuse("The volume %s was deleted. Restore a copy instead, without --in-place.", then.ID)
 		}
@@ -263,11 +283,12 @@ func (s *Service) restoreInPlace(ctx context.Context, in Request, src *source, o
 // keepContent takes snapshots of volumes for their account, and waits until they are completed.
 func (s *Service) keepContent(ctx context.Context, volumes []*model.Volume, out *Restored) error {
 	err := s.DB.Update(ctx, store.Meta{Action: "RestoreInPlace", Actor: "operator"}, func(tx *store.Tx) error {
+		moment := ids.New(ids.Snapshot)
 		for n, v := range volumes {
-			if v = store.Volumes.Get(tx, v.ID); v == nil || v.State == model.VolumeError {
+			if v = store.Volumes.Get(tx, v.ID); v == nil || v.State == model.VolumeError || v.Missing {
 				continue
 			}
-			x, err := lifecycle.BeginSnapshot(tx, v, model.Snapshot{Owned: v.Owned, Description: "Content of " + v.ID + " before it was restored from " + out.Backup})
+			x, err := lifecycle.BeginSnapshot(tx, v, model.Snapshot{Owned: v.Owned, Moment: moment, Description: "Content of " + v.ID + " before it was restored from " + out.Backup})
 			if err != nil {
 				return err
 			}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -85,40 +86,30 @@ func (x *planner) checkKey(v *model.Volume, s *model.Snapshot) {
 
 // moments returns the sets of snapshots that were taken together of some volumes. Sets that cover more volumes come
 // first, then those of the chosen backup if the operator chose one, then newer ones.
-func (x *planner) moments(volumes []*model.Volume) [][]*model.Snapshot {
-	sets := map[string][]*model.Snapshot{}
-	for _, v := range volumes {
-		for s := range store.Snapshots.By(x.v, "volume", v.ID) {
-			if s.State != model.SnapshotCompleted {
-				continue
-			}
-			name := cmp.Or(s.Backup, s.Moment, s.ID)
-			if s.Backup == "" && isBackupSnapshot(s) { // an earlier release took them one by one
-				name = s.Created.Round(10 * time.Minute).String()
-				if slices.ContainsFunc(sets[name], func(o *model.Snapshot) bool { return o.Volume == s.Volume }) {
-					name = s.ID
-				}
-			}
-			sets[name] = append(sets[name], s)
+func (x *planner) moments(volumes []*model.Volume) [][]copies.Point {
+	sets := copies.Moments(x.v, volumes, func(s *model.Snapshot) string {
+		if s.Backup == "" && isBackupSnapshot(s) { // an earlier release took them one by one
+			return s.Created.Round(10 * time.Minute).String()
 		}
-	}
-	chosen := func(set []*model.Snapshot) int {
-		if (x.From != "" || !x.At.IsZero()) && x.State.Backup != "" && set[0].Backup == x.State.Backup {
+		return cmp.Or(s.Backup, s.Moment, s.ID)
+	})
+	chosen := func(set []copies.Point) int {
+		if (x.From != "" || !x.At.IsZero()) && x.State.Backup != "" && set[0].Snapshot.Backup == x.State.Backup {
 			return 1
 		}
 		return 0
 	}
-	return slices.SortedFunc(maps.Values(sets), func(a, b []*model.Snapshot) int {
-		return cmp.Or(cmp.Compare(chosen(b), chosen(a)), cmp.Compare(len(b), len(a)), b[0].Created.Compare(a[0].Created), cmp.Compare(a[0].ID, b[0].ID))
-	})
+	slices.SortStableFunc(sets, func(a, b []copies.Point) int { return cmp.Compare(chosen(b), chosen(a)) })
+	return sets
 }
 
 // chooseMoment takes the best set that is undamaged as a whole. Volumes that it does not cover get their newest good
 // snapshot.
 func (x *planner) chooseMoment(ctx context.Context, name string, volumes []*model.Volume) (map[string]*model.Snapshot, error) {
 	chosen, sets := map[string]*model.Snapshot{}, x.moments(volumes)
-	usable := func(set ...*model.Snapshot) (bool, error) {
-		for _, s := range set {
+	usable := func(set ...copies.Point) (bool, error) {
+		for _, p := range set {
+			s := p.Snapshot
 			_, known := x.damage[s.ID]
 			damage, err := x.inspect(ctx, s, x.Quick && s.Damage == "")
 			if damage != "" && !known {
@@ -135,21 +126,23 @@ func (x *planner) chooseMoment(ctx context.Context, name string, volumes []*mode
 		if err != nil {
 			return nil, err
 		} else if ok {
-			for _, s := range set {
-				chosen[s.Volume] = s
+			for _, p := range set {
+				chosen[p.Volume.ID] = p.Snapshot
 			}
 			break
 		}
 	}
 	together := len(chosen)
-	for _, s := range slices.Backward(sortedByAge(slices.Concat(sets...))) {
-		if chosen[s.Volume] != nil {
+	points := slices.Concat(sets...)
+	slices.SortStableFunc(points, func(a, b copies.Point) int { return b.At.Compare(a.At) })
+	for _, p := range points {
+		if chosen[p.Volume.ID] != nil {
 			continue
 		}
-		if ok, err := usable(s); err != nil {
+		if ok, err := usable(p); err != nil {
 			return nil, err
 		} else if ok {
-			chosen[s.Volume] = s
+			chosen[p.Volume.ID] = p.Snapshot
 		}
 	}
 	if len(chosen) > max(together, 1) {
@@ -161,8 +154,8 @@ func (x *planner) chooseMoment(ctx context.Context, name string, volumes []*mode
 // lose lists a volume that does not come back.
 func (x *planner) lose(v *model.Volume) {
 	why, list := "it is not in any backup", &x.Unsaved
-	for s := range store.Snapshots.By(x.v, "volume", v.ID) {
-		if damage := x.damage[s.ID]; damage != "" && isBackupSnapshot(s) {
+	for _, p := range copies.Points(x.v, v) {
+		if damage := x.damage[p.Snapshot.ID]; damage != "" && isBackupSnapshot(p.Snapshot) {
 			why, list = damage, &x.Lost
 		}
 	}

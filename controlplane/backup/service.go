@@ -20,6 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/longlock"
 	"github.com/micacloud/mica/internal/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -53,8 +54,8 @@ type Service struct {
 	// FetchImage imports an image into this server's store from a folder of the repository.
 	FetchImage func(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error
 
-	moving  sync.Mutex // is held while hosts are told about the repository
-	saving  sync.Mutex // is held while an hourly state is saved
+	moving  longlock.Mutex // is held while hosts are told about the repository
+	saving  sync.Mutex     // is held while an hourly state is saved
 	copying sync.Mutex
 
 	mu      sync.Mutex

@@ -1,13 +1,10 @@
 package cluster
 
 import (
-	"context"
 	"net/netip"
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // addressesMaxAge limits how often the machine's addresses are read, because announce asks after every write.
@@ -47,21 +44,4 @@ func (c *Cluster) ipv6Addresses(state interface{ Knows(schema int) bool }) []net
 	slices.SortFunc(list, netip.Addr.Compare)
 	own.list = slices.Compact(list)
 	return own.list
-}
-
-// writeAddresses updates the IPv6 addresses in the leader's row. The other servers announce theirs.
-func (c *Cluster) writeAddresses(ctx context.Context, db store.DB) error {
-	v := db.Stale()
-	if row := store.Servers.Get(v, c.ID()); row == nil || slices.Equal(row.IPv6, c.ipv6Addresses(v)) {
-		return nil
-	}
-	return db.Update(ctx, store.Meta{Action: "AnnounceServer", Actor: c.ID()}, func(tx *store.Tx) error {
-		row := store.Servers.Get(tx, c.ID())
-		if row == nil {
-			return nil
-		}
-		next := *row
-		next.IPv6 = c.ipv6Addresses(tx)
-		return putServer(tx, next)
-	})
 }

@@ -40,7 +40,7 @@ func TestTheLeaderWritesItsIPv6Addresses(t *testing.T) {
 		{[]string{"2001:db8:2::9/64"}, "[2001:db8:2::9]"},
 	} {
 		machine, c.addresses.read = step.machine, time.Time{}
-		if err := c.writeAddresses(t.Context(), db); err != nil {
+		if err := c.writeLocalFacts(t.Context(), db); err != nil {
 			t.Fatal(err)
 		}
 		if got := fmt.Sprint(store.Servers.Get(db.Stale(), c.ID()).IPv6); got != step.want {

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/pki"
@@ -42,6 +43,8 @@ type NewToken struct {
 // Removal is the answer to the removal of a member.
 type Removal struct {
 	KeepsAuthority bool // it has the authority's key on its disk
+	// Loss is the data that only this member has.
+	Loss []copies.Item `json:",omitempty"`
 }
 
 // Register adds the operator's handlers. All of them want the leader.
@@ -79,17 +82,24 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("DELETE /v1/tokens/{id}", func(w http.ResponseWriter, r *http.Request) {
 		done(w, c.RevokeToken(r.Context(), r.PathValue("id")))
 	})
+	handle("GET /v1/members/{id}/removal", func(w http.ResponseWriter, r *http.Request) {
+		if store.Memberships.Get(c.node.Load().Stale(), r.PathValue("id")) == nil {
+			refuse(w, noMember(r.PathValue("id")))
+			return
+		}
+		writeJSON(w, c.removal(r.PathValue("id")))
+	})
 	handle("DELETE /v1/members/{id}", func(w http.ResponseWriter, r *http.Request) {
-		id := r.PathValue("id")
+		id, query := r.PathValue("id"), r.URL.Query()
 		if r.Header.Get(relayed) == id { // a server that passes on its own removal hears the answer
 			defer c.port.spare(id)()
 		}
-		if err := c.Remove(r.Context(), id, r.URL.Query().Get("force") == "true"); err != nil {
+		out := c.removal(id)
+		if err := c.Remove(r.Context(), id, RemoveOptions{Force: query.Get("force") == "true", Lost: query.Get("lost") == "true"}); err != nil {
 			refuse(w, err)
 			return
 		}
-		m := store.Memberships.Get(c.node.Load().Stale(), id)
-		writeJSON(w, Removal{KeepsAuthority: m != nil && m.Role == string(pki.RoleServer)})
+		writeJSON(w, out)
 	})
 	handle("POST /v1/members/{id}/forget-key", func(w http.ResponseWriter, r *http.Request) {
 		done(w, c.ForgetKey(r.Context(), r.PathValue("id")))
@@ -97,6 +107,12 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/members", func(w http.ResponseWriter, r *http.Request) {
 		writeJSON(w, LetIn(c.node.Load().Stale(), c.cfg.CA.Digest(), c.cfg.CA.Next()))
 	})
+}
+
+func (c *Cluster) removal(id string) Removal {
+	v := c.node.Load().Stale()
+	m := store.Memberships.Get(v, id)
+	return Removal{KeepsAuthority: m != nil && m.Role == string(pki.RoleServer), Loss: onlyOn(v, id)}
 }
 
 func done(w http.ResponseWriter, err error) {
@@ -113,7 +129,8 @@ func (c *Cluster) overviewOf(servers []Seen) Overview {
 	n := c.node.Load()
 	s := n.Status()
 	out := Overview{Leader: s.Leader.ID, Term: s.Term, Commit: s.Commit, Version: s.Version, Schema: n.Stale().Schema(), Known: store.Schema, Servers: servers, Answered: c.ID()}
-	for _, m := range out.Servers {
+	for i, m := range out.Servers {
+		out.Servers[i].OnlyBuckets = len(onlyBuckets(n.Stale(), m.ID))
 		if m.Voter {
 			out.Voters++
 			if m.Healthy {

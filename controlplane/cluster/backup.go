@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"bytes"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -17,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/seal"
 )
 
 // A backup is a line that says what it is, a line of JSON about it, the state as a
@@ -190,4 +192,20 @@ func (c *Cluster) shutOutOthers(tx *store.Tx) error {
 		}
 	}
 	return nil
+}
+
+// ReadState reads what WriteBackup wrote. Keys returns the keyring that opens the state's secrets.
+func ReadState(saved []byte, keys func(BackupInfo) (*seal.Keyring, error)) (info BackupInfo, r *store.Replica, err error) {
+	r = store.NewReplica()
+	err = OpenBackup("the state", bytes.NewReader(saved), int64(len(saved)), func(i BackupInfo, state io.Reader) error {
+		ring, err := keys(i)
+		if err != nil {
+			return err
+		}
+		if info = i; len(ring.Names()) > 0 {
+			r.SealWith(ring)
+		}
+		return r.Restore(state)
+	})
+	return info, r, err
 }

@@ -38,6 +38,8 @@ type Config struct {
 	SealKeys *seal.Keyring
 	// InterfaceAddrs lists this machine's addresses, as net.InterfaceAddrs does. If it is nil, the server reports none.
 	InterfaceAddrs func() ([]net.Addr, error)
+	// Holdings reads which buckets and images this server has. If it is nil, the server reports none.
+	Holdings func() (Holdings, error)
 
 	// CertificateLife is how long members' certificates are good. Default: 30 days.
 	CertificateLife time.Duration
@@ -62,6 +64,7 @@ type Cluster struct {
 	health health
 
 	addresses ownAddresses
+	holdings  ownHoldings
 
 	kept     atomic.Pointer[join.Roster] // the newest that was kept
 	asking   sync.Mutex                  // for a newer one, and keeping it

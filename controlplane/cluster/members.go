@@ -98,7 +98,7 @@ func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
 		return err
 	}
 	n := c.node.Load()
-	if err := c.writeAddresses(ctx, n); err != nil {
+	if err := c.writeLocalFacts(ctx, n); err != nil {
 		return err
 	}
 	c.probe(ctx, n, &c.health)
@@ -137,9 +137,7 @@ func (c *Cluster) writeSelf(tx *store.Tx) error {
 			return err
 		}
 	}
-	server := c.self()
-	server.IPv6 = c.ipv6Addresses(tx)
-	return putServer(tx, server)
+	return putServer(tx, c.withLocalFacts(tx, c.self()))
 }
 
 func (c *Cluster) self() model.Server {
@@ -152,8 +150,7 @@ func (c *Cluster) announce(ctx context.Context) {
 	for {
 		changed := n.Changed()
 		row := store.Servers.Get(n.Stale(), c.ID())
-		self := c.self()
-		self.IPv6 = c.ipv6Addresses(n.Stale())
+		self := c.withLocalFacts(n.Stale(), c.self())
 		if row != nil {
 			self.Joined = row.Joined
 		}
@@ -195,8 +192,8 @@ func (c *Cluster) outcast(ctx context.Context, n *consensus.Node) {
 // Outcast is what to say and to do about a server whose certificate the others refuse.
 func Outcast(id string) string {
 	return "this server was removed from the cluster, and the other servers reject its certificate. Stop it; " +
-		"to rejoin, it needs an empty data directory and a new token. If it only lost its pki directory and created a new key, run " +
-		"`mica cluster forget-key " + id + "` on another server"
+		"to rejoin, it needs an empty data directory and a new token. Keep its directory `buckets`, which may have the only copy of S3 objects. " +
+		"If it only lost its pki directory and created a new key, run `mica cluster forget-key " + id + "` on another server"
 }
 
 // others returns the addresses of the other servers by their ids. The state may not have them: a
@@ -327,7 +324,7 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 		s.Healthy = s.Healthy && !s.Removed // what it said before does not count: it is refused
 		s.CaughtUp = s.Last+catchUp >= status.Commit
 		if !s.Healthy {
-			s.Clock = 0
+			s.Clock, s.OnlyBuckets = 0, len(onlyBuckets(n.Stale(), id))
 		}
 	}
 	out := make([]Seen, 0, len(seen))
@@ -342,10 +339,19 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 // Members returns the servers as the leader sees them.
 func (c *Cluster) Members() []Seen { return c.view(c.node.Load()) }
 
-// Remove shuts a server or a host out: its certificate is refused from now on, and a
-// server leaves Raft. One that the quorum needs stays unless force says otherwise.
-func (c *Cluster) Remove(ctx context.Context, id string, force bool) error {
+// RemoveOptions override the checks of Remove.
+type RemoveOptions struct {
+	Force bool // the quorum needs the server
+	Lost  bool // the server has the only copy of buckets
+}
+
+// Remove shuts a server or a host out: its certificate is refused from now on, and a server leaves Raft.
+func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) error {
 	n := c.node.Load()
+	if only := onlyBuckets(n.Stale(), id); len(only) > 0 && !allow.Lost {
+		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move its directory of buckets "+
+			"to another server, or add --lost to give them up; --dry-run lists them", id, only[0])
+	}
 	if id == c.ID() {
 		if err := n.TransferLeadership(); err != nil {
 			return apierr.New("ServerInUse", "%s is the leader and cannot transfer leadership: %v", id, err)
@@ -353,14 +359,18 @@ func (c *Cluster) Remove(ctx context.Context, id string, force bool) error {
 		return store.ErrNotLeader // the next leader is asked again
 	}
 	if m := store.Memberships.Get(n.Stale(), id); m == nil {
-		return apierr.WithStatus(http.StatusNotFound, "InvalidMember.NotFound", "%q is not a server or host of this cluster", id)
+		return noMember(id)
 	} else if !m.Removed.IsZero() {
 		return nil
 	}
-	if why := unsafe(c.view(n), id); why != "" && !force {
+	if why := unsafe(c.view(n), id); why != "" && !allow.Force {
 		return apierr.New("QuorumAtRisk", "%s stays: %s", id, why)
 	}
 	return c.shutOut(ctx, id, "operator")
+}
+
+func noMember(id string) error {
+	return apierr.WithStatus(http.StatusNotFound, "InvalidMember.NotFound", "%q is not a server or host of this cluster", id)
 }
 
 // ForgetKey has the next key taken that a member shows, as it lost its own.

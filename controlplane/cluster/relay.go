@@ -172,7 +172,7 @@ func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, l
 		},
 		ErrorHandler: func(_ http.ResponseWriter, _ *http.Request, err error) {
 			lost = fmt.Errorf("the leader, %s at %s, is not responding: %w", leader.ID, leader.Address, err)
-			again = errors.Is(err, store.ErrNotLeader) || !asked.Load() || r.Method == http.MethodGet || r.Method == http.MethodHead
+			again = errors.Is(err, store.ErrNotLeader) || !asked.Load() || repeatable(r)
 			if !again {
 				lost = fmt.Errorf("%w. The request may have succeeded; check before you try again", lost)
 			}
@@ -180,4 +180,11 @@ func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, l
 	}
 	proxy.ServeHTTP(w, r.WithContext(ctx))
 	return again, lost
+}
+
+// repeatable reports whether a request may be sent twice. The leader's own removal must be, because that leader steps down
+// before it responds.
+func repeatable(r *http.Request) bool {
+	removesMember := r.Method == http.MethodDelete && strings.HasPrefix(r.URL.Path, "/v1/members/")
+	return removesMember || r.Method == http.MethodGet || r.Method == http.MethodHead
 }

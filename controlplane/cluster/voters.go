@@ -29,7 +29,9 @@ type Seen struct {
 	Err      string        // why it did not answer
 	Clock    time.Duration // how far its clock is ahead of that of most servers
 	SealKeys []string      `json:",omitempty"` // that its key file has
-	mute     bool          // it does not say what time it has
+	// OnlyBuckets counts the buckets that no other server has. The leader never removes such a server by itself.
+	OnlyBuckets int  `json:",omitempty"`
+	mute        bool // it does not say what time it has
 }
 
 // Role says what a server is, for people.
@@ -93,7 +95,7 @@ func Decide(servers []Seen, deadAfter time.Duration, now time.Time) Step {
 		return Step{}
 	}
 	for _, s := range servers {
-		if s.Healthy || s.Leader || s.Removed || s.Heard.IsZero() || now.Sub(s.Heard) < deadAfter {
+		if s.Healthy || s.Leader || s.Removed || s.OnlyBuckets > 0 || s.Heard.IsZero() || now.Sub(s.Heard) < deadAfter {
 			continue
 		}
 		switch {

@@ -12,7 +12,7 @@ var now = time.Date(2026, 11, 21, 12, 0, 0, 0, time.UTC)
 
 // servers reads a picture: L leader, V voter, S standby with the log, s one without,
 // J joined and not yet sent the log; a - after it says that it was silent for an hour, a ~
-// for a second, an x that it was shut out.
+// for a second, an x that it was shut out, a b that only it has a bucket.
 func servers(picture string) (out []Seen) {
 	for _, r := range picture {
 		last := len(out) - 1
@@ -21,6 +21,8 @@ func servers(picture string) (out []Seen) {
 			out[last].Healthy, out[last].Heard = false, now.Add(-time.Hour)
 		case '~':
 			out[last].Healthy, out[last].Heard = false, now.Add(-time.Second)
+		case 'b':
+			out[last].OnlyBuckets = 1
 		case 'x':
 			out[last].Removed, out[last].Wanted, out[last].Healthy = true, false, false
 		default:
@@ -53,6 +55,7 @@ func TestDecide(t *testing.T) {
 		{"LVVV-V-", "shut-out s4", "three of five answer: one of the dead may go"},
 		{"LVV-V-V-", "", "two of five answer: nothing can be committed"},
 		{"LVVS-", "shut-out s4", "a dead standby is missed by nobody"},
+		{"LVV-bV", "", "its buckets would be lost"},
 		{"LVVx", "drop s3", "who was shut out leaves Raft"},
 		{"LV-V-xJ", "drop s3", "and that comes first"},
 	} {

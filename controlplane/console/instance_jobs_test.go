@@ -1,50 +1,34 @@
 package console
 
 import (
-	"context"
-	"errors"
+	"slices"
 	"testing"
-	"testing/synctest"
 	"time"
+
+	"github.com/micacloud/mica/internal/instancesnapshot"
 )
 
-// A job shows its step and its failure only to its owner, and excludes a second rollback of its instance.
-func TestInstanceJobs(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		jobs := &instanceJobs{until: t.Context(), now: time.Now}
-		amy, bob := jobOwner{"1", "amy"}, jobOwner{"1", "bob"}
-		end := make(chan error)
-		rollBack := func(owner jobOwner) error {
-			return jobs.start(&instanceJob{Kind: "rollback", owner: owner, instance: "i-1"}, func(_ context.Context, progress func(string)) (string, error) {
-				progress("Stopping web")
-				return "", <-end
-			})
+func TestShownJobs(t *testing.T) {
+	now := time.Now()
+	recent, old := now.Add(-time.Hour), now.Add(-jobShown-time.Second)
+	for name, c := range map[string]struct {
+		newestFirst []*instancesnapshot.Job
+		want        []string
+	}{
+		"running jobs of all users": {[]*instancesnapshot.Job{{ID: "b", Kind: "clone", Own: true}, {ID: "a", Kind: "clone"}}, []string{"a", "b"}},
+		"another user's result":     {[]*instancesnapshot.Job{{ID: "a", Kind: "clone", Ended: recent}}, nil},
+		"an old result":             {[]*instancesnapshot.Job{{ID: "a", Kind: "clone", Own: true, Ended: old}}, nil},
+		"the latest of each kind": {[]*instancesnapshot.Job{
+			{ID: "d", Kind: "clone", Ended: recent}, {ID: "c", Kind: "clone", Own: true, Ended: recent},
+			{ID: "b", Kind: "rollback", Own: true, Ended: recent}, {ID: "a", Kind: "clone", Own: true, Ended: recent},
+		}, []string{"b", "c"}},
+	} {
+		var got []string
+		for _, j := range shownJobs(c.newestFirst, now) {
+			got = append(got, j.ID)
 		}
-		if err := rollBack(amy); err != nil {
-			t.Fatal(err)
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
-		synctest.Wait()
-		job := jobs.list(amy, "i-1")[0]
-		jobs.dismiss(amy, job.ID) // it has not ended, so it stays
-		if job.Step != "Stopping web" || job.Done {
-			t.Errorf("while it runs: %+v", job)
-		}
-		if rollBack(bob) == nil {
-			t.Fatal("a second rollback of the instance started")
-		}
-		if got := jobs.list(bob, "i-1"); len(got) != 0 {
-			t.Errorf("another user sees %+v", got)
-		}
-
-		end <- errors.New("no capacity")
-		synctest.Wait()
-		jobs.dismiss(bob, job.ID)
-		if got := jobs.list(amy, "i-1"); len(got) != 1 || !got[0].Done || got[0].Error != "no capacity" {
-			t.Errorf("after it failed: %+v", got)
-		}
-		jobs.dismiss(amy, job.ID)
-		if got := jobs.list(amy, "i-1"); len(got) != 0 {
-			t.Errorf("after it was dismissed: %+v", got)
-		}
-	})
+	}
 }

@@ -21,7 +21,6 @@ type snapshotHandler func(r *http.Request, client instancesnapshot.Client, in sn
 
 // handleInstanceSnapshots adds the routes that take, list and delete instance snapshots, roll back, and clone.
 func (c *Console) handleInstanceSnapshots(mux *http.ServeMux) {
-	jobs := &instanceJobs{until: c.cfg.Until, now: c.cfg.Now}
 	handle := func(method, path string, h snapshotHandler) {
 		mux.HandleFunc(method+" "+prefix+path+"/{region}", c.signed(c.serveSnapshots(h)))
 	}
@@ -39,17 +38,15 @@ func (c *Console) handleInstanceSnapshots(mux *http.ServeMux) {
 		if err != nil {
 			return nil, err
 		}
-		return plan.Effects(), nil
+		return plan.Effects, nil
 	})
-	handle("POST", "rollback", jobs.rollBack)
-	handle("POST", "clone", jobs.clone)
-	handle("GET", "instance-jobs", func(r *http.Request, _ instancesnapshot.Client, in snapshotRequest) (any, error) {
-		return jobs.list(ownerOf(r), in.Instance), nil
+	handle("POST", "rollback", startRollback)
+	handle("POST", "clone", startClone)
+	handle("GET", "instance-jobs", func(r *http.Request, client instancesnapshot.Client, in snapshotRequest) (any, error) {
+		all, err := client.ListJobs(r.Context(), in.Instance)
+		return shownJobs(all, c.cfg.Now()), err
 	})
-	handle("DELETE", "instance-jobs", func(r *http.Request, _ instancesnapshot.Client, _ snapshotRequest) (any, error) {
-		jobs.dismiss(ownerOf(r), r.URL.Query().Get("id"))
-		return nil, nil
-	})
+	handle("DELETE", "instance-jobs", dismissJob)
 }
 
 func (c *Console) serveSnapshots(h snapshotHandler) http.HandlerFunc {
@@ -61,7 +58,7 @@ func (c *Console) serveSnapshots(h snapshotHandler) http.HandlerFunc {
 				return
 			}
 		}
-		out, err := h(r, instancesnapshot.Client{EC2: c.ec2As(r)}, in)
+		out, err := h(r, c.snapshotClient(r), in)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
@@ -73,46 +70,68 @@ func (c *Console) serveSnapshots(h snapshotHandler) http.HandlerFunc {
 // throttledTries is how often a call is made while the API asks to slow down.
 const throttledTries = 8
 
-// ec2As returns a function that calls EC2 as a request's user, in the region of its path. It works after the request has ended.
-func (c *Console) ec2As(r *http.Request) func(ctx context.Context, action string, out any, params ...string) error {
-	origin, key, region := r.Clone(context.Background()), of(r).Temporary, r.PathValue("region")
-	return func(ctx context.Context, action string, out any, params ...string) error {
-		form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
-		for n := 0; n < len(params); n += 2 {
-			if params[n+1] != "" {
-				form.Set(params[n], params[n+1])
+// snapshotClient returns a client that calls the API as a request's user, in the region of its path.
+func (c *Console) snapshotClient(r *http.Request) instancesnapshot.Client {
+	return instancesnapshot.Client{
+		EC2: func(ctx context.Context, action string, out any, params ...string) error {
+			form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
+			for n := 0; n < len(params); n += 2 {
+				if params[n+1] != "" {
+					form.Set(params[n], params[n+1])
+				}
 			}
+			body, err := c.askAsUser(r.Clone(ctx), "ec2", action, "application/x-www-form-urlencoded", []byte(form.Encode()))
+			if err != nil || out == nil {
+				return err
+			}
+			return xml.Unmarshal(body, out)
+		},
+		Jobs: func(ctx context.Context, action string, in map[string]any, out any) error {
+			body, err := json.Marshal(in)
+			if err != nil {
+				return err
+			}
+			call := r.Clone(ctx)
+			call.Header.Set("X-Amz-Target", "MicaJobs."+action)
+			if body, err = c.askAsUser(call, "jobs", action, "application/x-amz-json-1.1", body); err != nil || out == nil {
+				return err
+			}
+			return json.Unmarshal(body, out)
+		},
+	}
+}
+
+// askAsUser calls an action, again if it is throttled, and returns the response. The context of r must be that of the user's
+// request, or derived from it.
+func (c *Console) askAsUser(r *http.Request, service, action, contentType string, body []byte) ([]byte, error) {
+	for try, pause := 1, 250*time.Millisecond; ; try, pause = try+1, 2*pause {
+		got := &kept{header: http.Header{}, code: http.StatusOK}
+		err := r.Context().Err()
+		if err == nil {
+			err = c.ask(got, r, of(r).Temporary, r.PathValue("region"), service, "/", contentType, body)
 		}
-		for try, pause := 1, 250*time.Millisecond; ; try, pause = try+1, 2*pause {
-			got := &kept{header: http.Header{}, code: http.StatusOK}
-			err := ctx.Err()
-			if err == nil {
-				err = c.ask(got, origin.WithContext(ctx), key, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode()))
-			}
-			if err == nil {
-				err = decodeEC2(got, out)
-			}
-			if err == nil {
-				return nil
-			}
-			if !apierr.Is(err, "RequestLimitExceeded") || try == throttledTries {
-				return fmt.Errorf("%s: %w", action, err)
-			}
-			select {
-			case <-ctx.Done():
-			case <-time.After(pause):
-			}
+		if err == nil {
+			err = errorOf(got)
+		}
+		if err == nil {
+			return got.body.Bytes(), nil
+		}
+
+		throttled := apierr.Is(err, "RequestLimitExceeded") || apierr.Is(err, "ThrottlingException")
+		if !throttled || try == throttledTries {
+			return nil, fmt.Errorf("%s: %w", action, err)
+		}
+		select {
+		case <-r.Context().Done():
+		case <-time.After(pause):
 		}
 	}
 }
 
-// decodeEC2 reads a response into out, or returns its error.
-func decodeEC2(got *kept, out any) error {
+// errorOf returns the error in a response, or nil.
+func errorOf(got *kept) error {
 	if got.code == http.StatusOK {
-		if out == nil {
-			return nil
-		}
-		return xml.Unmarshal(got.body.Bytes(), out)
+		return nil
 	}
 	if e := apierr.FromResponse(got.code, got.body.Bytes()); e != nil {
 		return e

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/fis"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
+	"github.com/micacloud/mica/controlplane/services/jobs"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kms"
 	"github.com/micacloud/mica/controlplane/services/logs"
@@ -64,6 +65,7 @@ func New(c Config) *kit.Env {
 		fis.With(c.EC2.Quotas, c.Logs),
 		iam.New,
 		instanceconnect.New,
+		jobs.New,
 		kms.New,
 		logs.With(c.Logs),
 		rbin.New,

@@ -154,6 +154,7 @@ type Agent struct {
 	restoring chan struct{}
 	steps     *steps
 	refusals  refusals
+	reserve   reserve
 	lease     hostLease
 	mover     *migrate.Mover
 	watches   watches
@@ -237,6 +238,9 @@ func New(cfg Config) (*Agent, error) {
 		}
 	}
 	a := &Agent{cfg: cfg, reports: newReports(), replies: make(chan *agentpb.Reply, 16)}
+	if cfg.Images != nil {
+		a.reserve.path = filepath.Join(dir, "reserve")
+	}
 	a.builds = firmware.Host{Root: cfg.FirmwareRoot, Arch: cpuarch.Arch(cfg.Arch)}
 	var err error
 	a.set, err = assigned.Open(assigned.Options{Path: assigned.File(cfg.DataDir), Keys: cfg.Keys, Runs: a.runs, Volatile: cfg.Images == nil, InPlace: cfg.Kernel == nil})
@@ -292,6 +296,9 @@ func New(cfg Config) (*Agent, error) {
 		Name: "volume", Do: a.volume, Keys: a.volumeKeys, Resync: 6 * cfg.Resync, Workers: 2, Timeout: time.Minute, Backoff: pauses, Log: cfg.Log,
 	}
 	a.snapshots, a.transfers, a.restoring = newSnapshots(a), newTransfers(a), make(chan struct{}, restoresAtOnce)
+	if a.mover != nil {
+		a.mover.Repository = a.snapshots.shared
+	}
 	a.loading, a.templates = newLoading(a), newTemplates(a)
 	if s, ok := cfg.Hypervisor.(hypervisor.Saver); ok && cfg.Images != nil {
 		a.exec.Memories = memories{a, s}
@@ -467,6 +474,9 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			return 0, nil
 		}
 		status, again, err := a.reconcile(ctx, want, id)
+		if leaves(want) && a.reserve.spend(err, true) {
+			continue
+		}
 		if status == nil && want == nil && err == nil {
 			a.reports.forget(id)
 			a.steps.forget(id)
@@ -480,7 +490,7 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			status.PasswordData = a.password(want)
 			status.DiskDeleted = status.Cause == boot.CauseAsked && a.diskDeleted(id)
 			if status.Impaired == "" && status.Phase == boot.PhaseRunning {
-				status.Impaired = cmp.Or(a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
+				status.Impaired = cmp.Or(a.stall(id), a.unbootable.of(id, status.Epoch), a.replugged.impaired(ctx, a.net, want, status), a.status.lostLAN(want))
 			}
 			was := a.reports.phase(id, status.Epoch)
 			a.reports.boot(status)

@@ -67,6 +67,10 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, err = a.snapshots.call(ctx, k.RepositoryCall)
 	case *agentpb.Command_SetAside:
 		reply.Data, err = a.setAside(ctx, k.SetAside)
+	case *agentpb.Command_CopySnapshots:
+		err = a.snapshots.copyFromPeer(ctx, k.CopySnapshots)
+	case *agentpb.Command_RemoveSnapshots:
+		err = a.snapshots.removeMoved(ctx, k.RemoveSnapshots)
 	case *agentpb.Command_MoveRepository:
 		reply.Data, err = a.snapshots.moveRepository(ctx, k.MoveRepository.Place)
 	case *agentpb.Command_KeepState:

@@ -56,6 +56,9 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	}
 	out := &hypervisor.UEFI{Code: builds[at].Code, Variables: path, SMM: builds[at].SMM}
 	if slices.Contains(b.GetFirmware(), firmware.TPM) {
+		if err := v.a.snapshots.inheritTPM(v.a.set.Volume(volume)); err != nil {
+			return nil, err
+		}
 		out.TPM, err = v.a.cfg.Images.TPM(volume)
 	}
 	return out, err

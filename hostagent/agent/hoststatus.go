@@ -109,6 +109,8 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	}
 	if _, free, err := space(a.cfg.DataDir); err == nil && free < folderNeeds {
 		s.Unready = fmt.Sprintf("the disk is full: %s has %d MiB left", a.cfg.DataDir, free)
+	} else if err == nil {
+		a.reserve.refill(free)
 	}
 	if size, free, err := space(a.cfg.Images.Dir()); err == nil && !a.cfg.Images.HasCeph() { // the folder's room says nothing of a pool's
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, a.growth()

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -33,24 +34,14 @@ func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) erro
 
 // restore fills a volume's file by way of a socket, as QEMU's own program writes it.
 func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
-	r, err := s.maker.Place.Repository(ctx)
-	if err != nil {
-		return err
-	}
-	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
-	if err != nil {
-		return err
-	}
-	line, err := r.Line(key)
-	if err != nil {
-		return err
-	}
 	spec, err := s.a.unlocked(ctx, want)
 	if err != nil {
 		return err
 	}
-	return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
-		spec.URL = url
-		return into.Create(ctx, spec)
+	return s.readLine(ctx, want, func(line *repository.Line) error {
+		return s.maker.Disks.Serve(ctx, line, want.Snapshot, func(url string) error {
+			spec.URL = url
+			return into.Create(ctx, spec)
+		})
 	})
 }

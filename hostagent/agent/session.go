@@ -148,6 +148,9 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 				continue
 			}
 			changed, err := a.set.Apply(update)
+			for a.reserve.spend(err, err != nil && makesRoom(update)) {
+				changed, err = a.set.Apply(update)
+			}
 			if err != nil {
 				if !errors.Is(err, assigned.ErrGap) {
 					a.refuse(update, err)

@@ -26,9 +26,6 @@ type snapshots struct {
 	place *snapshot.Place // of the repository; a simulated host has one for what users send
 	loop  *loop.Loop[string]
 
-	// firmware has, by volume, the snapshot whose UEFI variables and TPM state were restored.
-	firmware sync.Map
-
 	mu sync.Mutex
 	// begun are those whose moment is fixed: their guests may write.
 	begun map[string]bool
@@ -122,7 +119,6 @@ func (s *snapshots) forgetVolume(id string) error {
 	if s.maker == nil {
 		return nil
 	}
-	s.firmware.Delete(id)
 	return s.maker.Forget(id)
 }
 

@@ -59,7 +59,7 @@ func (l *loading) can() bool {
 
 // takes reports whether a volume that is made of a snapshot is, or is to be, used before all of that is here.
 func (l *loading) takes(want *agentpb.Volume) bool {
-	if !l.can() || want.Loading && !want.Fetch && !want.Cd && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
+	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
 	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may have forgotten, as after a restore of theirs
@@ -135,19 +135,10 @@ func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 
 // readable opens a snapshot, so that what is wrong with it is said before a guest begins.
 func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
-	r, err := l.a.snapshots.place.Repository(ctx)
-	if err != nil {
+	return l.a.snapshots.unusable(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Line) error {
+		_, err := line.Manifest(ctx, want.Snapshot)
 		return err
-	}
-	key, err := l.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
-	if err != nil {
-		return err
-	}
-	line, err := r.Line(key)
-	if err == nil {
-		_, err = line.Manifest(ctx, want.Snapshot)
-	}
-	return l.a.snapshots.unusable(want, err)
+	}))
 }
 
 // serve has the block server serve a volume's snapshot, to its guest and to the programs of this host.
@@ -283,8 +274,12 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 
 // noFile is why a volume is not made again that guests have written to.
 func noFile(volume string) error { // an empty one in its place would look like a guest that lost all it had
-	return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("the file of volume %s was not found on this host: "+
-		"check that its storage is mounted", volume)}
+	return &boot.Failure{Code: "Server.InternalError", Message: missingFile(volume)}
+}
+
+func missingFile(volume string) string {
+	return fmt.Sprintf("the file of volume %s was not found on this host: check that its storage is mounted, "+
+		"or run `mica host restore` if the storage is gone", volume)
 }
 
 // unusable says what is the matter with a snapshot that a volume is to begin as.
@@ -295,9 +290,9 @@ func (s *snapshots) unusable(want *agentpb.Volume, err error) error {
 		return &boot.Failure{Code: "Server.InsufficientVolumeCapacity", Message: fmt.Sprintf("the host's disk is full: %v", err)}
 	case errors.As(err, &damaged):
 		return &boot.Failure{Code: "Client.InvalidSnapshot.NotFound", Message: err.Error()}
-	case errors.Is(err, repository.ErrNotFound):
-		return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("snapshot %s is not in this host's repository, %s: "+
-			"all hosts must use the same repository", want.Snapshot, s.place.Location)}
+	case errors.Is(err, repository.ErrNotFound) && want.SnapshotAt == nil:
+		return &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("snapshot %s is not in this host's repository, %s, "+
+			"and no other host serves it", want.Snapshot, s.place.Location)}
 	}
 	return err
 }

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"time"
 
+	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -38,25 +40,46 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	ctx, cancel := context.WithTimeout(ctx, time.Second) // its end is a hint
 	defer cancel()
 	copied := a.fetches.wait(ctx, fmt.Sprintf("%s/%d", want.Id, from.Move), func(ctx context.Context, _ string) error {
-		if want.ImageDigest != "" {
-			if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
-				return err
-			}
+		err := a.takeAll(ctx, want)
+		if err == nil { // a hint after a failure would defeat the backoff
+			a.volumes.Hint(want.Id)
+			return nil
 		}
-		err := a.take(ctx, want, from)
-		a.volumes.Hint(want.Id)
+		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Impaired: "cannot copy the volume to its new host: " + err.Error()})
 		return err
 	})
 	switch {
 	case copied == nil:
-		return time.Minute, nil
+		return 15 * time.Second, nil
 	case copied.err != nil:
-		a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, State: agentpb.VolumeStatus_CREATED, Impaired: "cannot copy the volume to the host " +
-			"of its instance: " + copied.err.Error()})
 		return 0, fmt.Errorf("volume %s: %w", want.Id, copied.err)
 	}
 	a.tellVolume(want, "")
 	return 0, nil
+}
+
+// takeAll copies a volume's image, its other files, and last the volume itself, whose arrival says that all is here.
+func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
+	if want.ImageDigest != "" {
+		if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
+			return err
+		}
+	}
+
+	from := want.From
+	for _, name := range imagestore.Companions {
+		receive := func(in io.Reader) error { return a.cfg.Images.ReceiveCompanion(ctx, want.Id, name, in) }
+		var err error
+		if from.Files {
+			err = a.mover.TakeCompanion(ctx, from.Host, from.Address, want.Id, name, receive)
+		} else {
+			err = receive(nil) // it is left from an earlier stay of the volume
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return a.take(ctx, want, from)
 }
 
 // take copies a volume's file from another host. The image that it overlays must be here.
@@ -81,7 +104,7 @@ func (a *Agent) take(ctx context.Context, want *agentpb.Volume, from *agentpb.Vo
 type volumeFiles struct{ a *Agent }
 
 // Open implements migrate.Files.
-func (v volumeFiles) Open(volume, host string, move int64) (*os.File, error) {
+func (v volumeFiles) Open(volume, companion, host string) (*os.File, error) {
 	want := v.a.set.Volume(volume)
 	switch {
 	case v.a.cfg.Images == nil || want == nil || want.Deleted:
@@ -101,5 +124,12 @@ func (v volumeFiles) Open(volume, host string, move int64) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return os.Open(have.Path)
+	if companion == "" {
+		return os.Open(have.Path)
+	}
+	f, err := v.a.cfg.Images.OpenCompanion(volume, companion)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return f, err
 }

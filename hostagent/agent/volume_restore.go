@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"strings"
 	"time"
@@ -11,6 +12,8 @@ import (
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -45,7 +48,7 @@ func (s *snapshots) firmwareOf(volume string) (map[string][]byte, error) {
 // restoreFirmware gives a volume that is being restored the files that its snapshot carries. They are written before
 // the volume's disk exists, so they never replace what a guest has written.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {
-	if done, _ := s.firmware.Load(want.Id); !want.Restored || want.Exists || done == want.Snapshot {
+	if !want.Restored || want.Exists {
 		return nil
 	}
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
@@ -56,29 +59,39 @@ func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) e
 		err = s.a.cfg.Images.RestoreFirmware(want.Id, files)
 	}
 	if err == nil {
-		s.firmware.Store(want.Id, want.Snapshot)
+		err = s.inheritTPM(want)
 	}
 	return s.unusable(want, err)
 }
 
 // filesOf returns the files that the snapshot of a volume carries.
-func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (map[string][]byte, error) {
-	r, err := s.place.Repository(ctx)
+func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files map[string][]byte, err error) {
+	err = s.readLine(ctx, want, func(line *repository.Line) error {
+		files, err = line.Files(ctx, want.Snapshot)
+		return err
+	})
+	return files, err
+}
+
+// inheritTPM gives a root volume without TPM state that of the volume which it replaces, because a TPM belongs to its instance.
+func (s *snapshots) inheritTPM(want *agentpb.Volume) error {
+	if want.GetReplaces() == "" || want.Incoming {
+		return nil
+	}
+	path, err := s.a.cfg.Images.TPM(want.Id)
 	if err == nil {
-		err = r.Reach(ctx)
+		_, err = os.Stat(path)
 	}
+	if !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+
+	files, err := s.firmwareOf(want.Replaces)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	key, err := s.a.lineKey(ctx, want.Snapshot, want.SnapshotKey)
-	if err != nil {
-		return nil, err
-	}
-	line, err := r.Line(key)
-	if err != nil {
-		return nil, err
-	}
-	return line.Files(ctx, want.Snapshot)
+	delete(files, imagestore.FileVariables) // the new system may need its own boot entries
+	return s.a.cfg.Images.RestoreFirmware(want.Id, files)
 }
 
 // completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it loaded.
@@ -121,11 +134,16 @@ func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.D
 	return 15 * time.Second, nil
 }
 
-// setAside renames what this host's storage still holds of volumes that are about to be restored.
+// setAside renames what this host's storage still holds of volumes that are about to be restored. It also discards the
+// records of the former cloud's boots, whose epochs may be later than those of the restored state.
 func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, error) {
 	if a.cfg.Images == nil {
 		return nil, errNoRepository
 	}
+	if err := a.exec.DiscardEnded(func(instance string) bool { return a.set.Boot(instance) == nil && !ids.Valid(ids.Template, instance) }); err != nil {
+		return nil, err
+	}
+
 	var found []string
 	for _, id := range c.Volumes {
 		if a.set.Volume(id) != nil {

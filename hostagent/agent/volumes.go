@@ -54,6 +54,9 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 			return fmt.Errorf("give QEMU read access to images: %w", err)
 		}
 	}
+	if want.Snapshot != "" && (want.From != nil || want.To != "") {
+		return boot.ErrNotYet // the servers say when it is this host's
+	}
 	if want.Snapshot != "" && !want.Incoming {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
@@ -219,12 +222,17 @@ func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 // stalled is what is wrong with the volumes of a guest that its disk has stopped.
 const stalled = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
+// stall says why an instance's guest is paused, or returns "".
+func (a *Agent) stall(instance string) string {
+	if a.exec.Stalled(instance) {
+		return stalled
+	}
+	return ""
+}
+
 // tellVolumes reports the volumes of a boot that runs here.
 func (a *Agent) tellVolumes(b *agentpb.Boot) {
-	impaired := ""
-	if a.exec.Stalled(b.InstanceId) {
-		impaired = stalled
-	}
+	impaired := a.stall(b.InstanceId)
 	for _, id := range assigned.VolumesOf(b) {
 		if v := a.set.Volume(id); v != nil && !v.Deleted && !v.Incoming && (id == b.RootVolume || v.Cd || a.exec.Has(b.InstanceId, id)) {
 			a.tellVolume(v, impaired)
@@ -321,10 +329,13 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	case want.Deleted:
 	case want.From != nil:
 		return a.bring(ctx, want)
-	case want.Fetch && a.cfg.Images != nil:
+	case want.Fetch && a.cfg.Images == nil:
+		_, err := a.exec.Volumes.Volume(ctx, id)
+		return 0, err
+	case want.Fetch && want.To == "":
 		return a.fetchRestored(ctx, want)
 	default:
-		return 0, a.grow(ctx, want)
+		return 0, a.inspect(ctx, want)
 	}
 	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
@@ -345,9 +356,11 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	failpoint.Hit("volume.after")
 	if a.exec.Root(want.InstanceId) == id {
 		if err := a.noteDiskDeleted(want.InstanceId); err != nil {
+			a.reserve.spend(err, true)
 			return 0, err
 		}
 	}
+	a.status.hint() // it may have made room
 	a.reports.volume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
 	if b := a.set.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
 		return 0, a.forgetKept(want.InstanceId)
@@ -355,19 +368,31 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	return 0, nil
 }
 
-// grow makes the file of a volume as large as it is to be, unless a guest has it: then that is the
-// hypervisor's.
-func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
-	if a.cfg.Images == nil || want.Incoming || want.To != "" {
+// inspect reports a volume whose file is missing or has returned, and grows a file that is too small.
+func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
+	if a.cfg.Images == nil || want.Incoming {
 		return nil
 	}
 	have, err := a.describe(ctx, want)
-	if errors.Is(err, imagestore.ErrNotFound) || err == nil && have.VirtualSize >= int64(want.SizeGib)<<30 {
+	switch {
+	case errors.Is(err, imagestore.ErrNotFound):
+		if want.Exists {
+			a.reports.volume(&agentpb.VolumeStatus{Id: want.Id, Missing: true, Impaired: missingFile(want.Id)})
+		}
 		return nil
-	}
-	if err != nil {
+	case err != nil || want.To != "":
 		return err
+	case have.VirtualSize < int64(want.SizeGib)<<30:
+		return a.grow(ctx, want)
+	case want.Missing:
+		a.tellVolume(want, "")
 	}
+	return nil
+}
+
+// grow makes the file of a volume as large as it is to be, unless a guest has it: then that is the
+// hypervisor's.
+func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	if guest, err := a.exec.Holder(want.Id); err != nil || guest != "" {
 		return err
 	}

@@ -1,6 +1,7 @@
 package boot
 
 import (
+	"fmt"
 	"slices"
 	"sync"
 )
@@ -67,4 +68,28 @@ func (h *held) unknown() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.by = nil
+}
+
+// DiscardEnded removes the records and consoles of the instances that match, so that any epoch of them can begin here. It fails
+// if one of their guests has not been released.
+func (e *Executor) DiscardEnded(match func(instance string) bool) error {
+	here, err := e.records().Instances()
+	if err != nil {
+		return err
+	}
+	for _, id := range here {
+		r, err := e.load(id)
+		switch {
+		case err != nil:
+			return err
+		case r == nil || !match(id):
+			continue
+		case r.Released.IsZero():
+			return fmt.Errorf("the old guest of %s has not ended: stop it with `mica down`", id)
+		}
+		if err := (&task{Executor: e, o: new(Observed), instance: id}).discard(); err != nil {
+			return err
+		}
+	}
+	return nil
 }

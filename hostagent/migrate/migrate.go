@@ -22,6 +22,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -50,6 +51,8 @@ type Mover struct {
 	Peers      Peers
 	Flows      Flows // nil: connections are not tracked here
 	Files      Files // nil: no volume goes from here by itself
+	// Repository returns what other hosts may read of this host's repository, if it has that ID. Nil serves none.
+	Repository func(ctx context.Context, id string) (repository.Blobs, error)
 	// Socket names the socket of a boot's stream. Its folder is for these alone, and becomes
 	// QEMU's. Nil: the hypervisor needs none.
 	Socket func(instance string, epoch int64, stream string) string
@@ -266,8 +269,11 @@ func (m *Mover) accept(ctx context.Context, host string, c net.Conn) error {
 		return err
 	}
 	_ = c.SetReadDeadline(time.Time{})
-	if h.Stream == streamVolume {
+	switch h.Stream {
+	case streamVolume, streamCompanion:
 		return m.give(host, h, c)
+	case streamRepository:
+		return m.serveRepository(ctx, h.Repository, c)
 	}
 	m.mu.Lock()
 	e := m.expected[h.Instance]

@@ -32,6 +32,9 @@ type hello struct {
 	Epoch    int64  `json:"epoch"`
 	Stream   string `json:"stream"`
 	Volume   string `json:"volume,omitempty"` // of a volume's stream, in place of an instance
+
+	Companion  string `json:"companion,omitempty"`
+	Repository string `json:"repository,omitempty"` // its ID
 }
 
 type request struct {
@@ -46,6 +49,9 @@ type response struct {
 	Answer hypervisor.Answer `json:"answer"`
 	Error  string            `json:"error,omitempty"`
 	Size   int64             `json:"size,omitempty"` // of the volume's file that follows
+
+	Absent bool     `json:"absent,omitempty"` // the file or blob does not exist
+	Names  []string `json:"names,omitempty"`  // of blobs
 }
 
 // maxFrame bounds what the other host may send at once.

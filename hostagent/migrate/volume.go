@@ -17,21 +17,28 @@ import (
 // Files gives other hosts the files of volumes that go there.
 type Files interface {
 	// Open opens a volume's file for the host, if it is to go there and no guest here has it.
-	Open(volume, host string, move int64) (*os.File, error)
+	// Companion is empty for the disk, or else one of imagestore.Companions. The file is nil if the volume has no such companion.
+	Open(volume, companion, host string) (*os.File, error)
 }
 
 // streamVolume carries a volume's file: a response with its size, all of it, and its SHA-256. The
 // hello has the number of the move for its epoch.
 const streamVolume = "volume"
 
+// streamCompanion carries one of a volume's other files in the same way. Older agents refuse it.
+const streamCompanion = "companion"
+
 // give sends a volume's file to the host that is to have it.
 func (m *Mover) give(host string, h hello, c net.Conn) error {
 	if m.Files == nil {
 		return errors.New("this host does not send volumes to other hosts")
 	}
-	f, err := m.Files.Open(h.Volume, host, h.Epoch)
+	f, err := m.Files.Open(h.Volume, h.Companion, host)
 	if err != nil {
 		return errors.Join(err, writeFrame(c, response{Error: err.Error()}))
+	}
+	if f == nil {
+		return writeFrame(c, response{Absent: true})
 	}
 	defer f.Close()
 	stat, err := f.Stat()
@@ -53,6 +60,15 @@ func (m *Mover) give(host string, h hello, c net.Conn) error {
 // Take copies a volume's file from the host that has it. What read gets ends with an error unless
 // it was the whole file, unchanged: until then nothing is to be made of it.
 func (m *Mover) Take(ctx context.Context, host, address, volume string, move int64, read func(io.Reader) error) error {
+	return m.take(ctx, host, address, hello{Volume: volume, Epoch: move, Stream: streamVolume}, read)
+}
+
+// TakeCompanion is Take for one of a volume's other files. If the volume has no such file, read gets nil.
+func (m *Mover) TakeCompanion(ctx context.Context, host, address, volume, companion string, read func(io.Reader) error) error {
+	return m.take(ctx, host, address, hello{Volume: volume, Companion: companion, Stream: streamCompanion}, read)
+}
+
+func (m *Mover) take(ctx context.Context, host, address string, h hello, read func(io.Reader) error) error {
 	dial, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	c, err := m.Peers.Dial(dial, host, address)
@@ -61,15 +77,18 @@ func (m *Mover) Take(ctx context.Context, host, address, volume string, move int
 	}
 	defer c.Close()
 	defer context.AfterFunc(ctx, func() { c.Close() })()
-	if err := writeFrame(c, hello{Volume: volume, Epoch: move, Stream: streamVolume}); err != nil {
+	if err := writeFrame(c, h); err != nil {
 		return err
 	}
 	var out response
 	if err := readFrame(c, &out); err != nil {
-		return fmt.Errorf("host %s did not send %s: %w", host, volume, err)
+		return fmt.Errorf("host %s did not send %s: %w", host, h.Volume, err)
 	}
 	if out.Error != "" {
-		return fmt.Errorf("host %s refused to send %s: %s", host, volume, out.Error)
+		return fmt.Errorf("host %s refused to send %s: %s", host, h.Volume, out.Error)
+	}
+	if out.Absent {
+		return read(nil)
 	}
 	return read(&checked{from: c, left: out.Size, sum: sha256.New()})
 }

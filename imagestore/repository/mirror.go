@@ -1,7 +1,13 @@
 package repository
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"iter"
 	"slices"
 	"strings"
 )
@@ -34,6 +40,73 @@ func (r *Repository) MirrorTo(ctx context.Context, to *Repository, folders, keep
 		}
 	}
 	return nil
+}
+
+// CopyFolders copies finished folders to another repository, and compares every blob there with its original. It needs no key.
+// A blob that differs is deleted, so that the next call copies it again.
+func (r *Repository) CopyFolders(ctx context.Context, to *Repository, folders []string) error {
+	var names []string
+	for _, folder := range folders {
+		if err := valid(folder); err != nil {
+			return err
+		}
+		for name, err := range r.blobs.List(ctx, folder) {
+			if err != nil {
+				return err
+			}
+			if !strings.Contains(name, "/"+temporary) {
+				names = append(names, name)
+			}
+		}
+	}
+
+	part := *r
+	part.blobs = someFolders{r.blobs, folders}
+	if err := part.CopyTo(ctx, to); err != nil {
+		return err
+	}
+
+	err := each(ctx, r.window, names, func(ctx context.Context, name string) error {
+		original, err := r.blobs.Get(ctx, name)
+		if errors.Is(err, ErrNotFound) { // it belonged to a deleted snapshot
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		copied, err := readBlob(ctx, to.blobs, name, nil, true)
+		if err == nil && !bytes.Equal(copied, original) {
+			err = errors.Join(errors.New("the copy differs from the original"), to.blobs.Delete(ctx, name))
+		}
+		if err != nil {
+			return fmt.Errorf("read back %s: %w", name, err)
+		}
+		return nil
+	})
+	return cmp.Or(err, reachBoth(ctx, r, to))
+}
+
+// Shared returns a read-only view of the repository for other hosts. It has only the snapshots, whose blobs are encrypted.
+func (r *Repository) Shared() Blobs { return shared{ReadOnly(r.blobs)} }
+
+type shared struct{ Blobs }
+
+func isOfSnapshot(name string) bool { return fs.ValidPath(name) && strings.HasPrefix(name, "snap-") }
+
+// Get implements Blobs.
+func (s shared) Get(ctx context.Context, name string) ([]byte, error) {
+	if name != marker && !isOfSnapshot(name) {
+		return nil, ErrNotFound
+	}
+	return s.Blobs.Get(ctx, name)
+}
+
+// List implements Blobs.
+func (s shared) List(ctx context.Context, folder string) iter.Seq2[string, error] {
+	if !isOfSnapshot(folder) {
+		return func(func(string, error) bool) {}
+	}
+	return s.Blobs.List(ctx, folder)
 }
 
 // isOurs tells the folders of snapshots, images and buckets from others, such as lost+found.

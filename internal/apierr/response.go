@@ -1,18 +1,31 @@
 package apierr
 
 import (
+	"cmp"
+	"encoding/json"
 	"encoding/xml"
 	"strings"
 )
 
-// FromResponse reads an error response of EC2, for Mica's own clients. It returns nil if the body has another form. It drops
-// the part of a refusal that only DecodeAuthorizationMessage can read.
+// FromResponse reads an error response of EC2 or of the Query or JSON protocol, for Mica's own clients. It returns nil if the
+// body has another form. It drops the part of a refusal that only DecodeAuthorizationMessage can read.
 func FromResponse(status int, body []byte) *Error {
-	var e struct {
-		Code    string `xml:"Errors>Error>Code"`
-		Message string `xml:"Errors>Error>Message"`
+	type detail struct {
+		Code    string `json:"__type"`
+		Message string
 	}
-	if xml.Unmarshal(body, &e) != nil || e.Code == "" {
+	var e detail
+	var wrapped struct {
+		EC2   detail `xml:"Errors>Error"`
+		Query detail `xml:"Error"`
+	}
+	if xml.Unmarshal(body, &wrapped) == nil {
+		e = cmp.Or(wrapped.EC2, wrapped.Query)
+	} else if json.Unmarshal(body, &e) != nil {
+		return nil
+	}
+
+	if e.Code == "" {
 		return nil
 	}
 	message, _, _ := strings.Cut(e.Message, " Encoded authorization failure message:")

@@ -34,6 +34,27 @@ func (p *Process) awaitS3(status int, method, path, body string) string {
 	return string(answer)
 }
 
+// TestServerWithTheBucketsStays also removes the leader through a follower.
+func TestServerWithTheBucketsStays(t *testing.T) {
+	c := Start(t, 3, 0)
+	leader, follower := c.Leader()
+	follower.awaitS3(http.StatusOK, "PUT", "/data", "")
+	testkit.Wait(t, patience, "the status to name the server", func() bool {
+		return strings.Contains(follower.MustCLI("cluster", "status"), "("+leader.ID()+") has the objects of 1 S3 bucket")
+	})
+
+	if out := follower.MustCLI("cluster", "remove", leader.ID(), "--dry-run"); !strings.Contains(out, "bucket data: lost") {
+		t.Errorf("the dry run printed %q", out)
+	}
+	if out, err := follower.CLI("cluster", "remove", leader.ID(), "--force"); err == nil || !strings.Contains(out+err.Error(), "only current copy") {
+		t.Fatalf("without --lost: %q, %v", out, err)
+	}
+	follower.awaitS3(http.StatusOK, "GET", "/data", "")
+	if out := follower.MustCLI("cluster", "remove", leader.ID(), "--lost"); !strings.Contains(out, "bucket data: lost") {
+		t.Errorf("the removal printed %q", out)
+	}
+}
+
 func TestBucketsOutliveTheLeader(t *testing.T) {
 	testkit.Long(t, testkit.GroupStorage)
 	for name, flags := range map[string][]string{"own directories": nil, "shared directory": {"--buckets", t.TempDir()}} {

@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -26,7 +25,7 @@ func (s *serverProcess) newBackups() *backup.Service {
 		WriteState: s.writeState, FetchImage: s.fetchBackedUpImage,
 		Objects: s.objects, ExternalStore: s.objects.Location.Dir == "",
 		ReadState: func(saved []byte) (store.View, error) {
-			_, replica, err := ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
+			_, replica, err := cluster.ReadState(saved, func(cluster.BackupInfo) (*seal.Keyring, error) { return s.keys, nil })
 			if err != nil {
 				return store.View{}, err
 			}
@@ -54,22 +53,6 @@ func (s *serverProcess) writeState(ctx context.Context, w io.Writer) error {
 		}
 	}
 	return cluster.WriteBackup(w, info, s.node)
-}
-
-// ReadState reads what writeState wrote. Keys returns the keyring that opens the state's secrets.
-func ReadState(saved []byte, keys func(cluster.BackupInfo) (*seal.Keyring, error)) (info cluster.BackupInfo, r *store.Replica, err error) {
-	r = store.NewReplica()
-	err = cluster.OpenBackup("the state", bytes.NewReader(saved), int64(len(saved)), func(i cluster.BackupInfo, state io.Reader) error {
-		ring, err := keys(i)
-		if err != nil {
-			return err
-		}
-		if info = i; len(ring.Names()) > 0 {
-			r.SealWith(ring)
-		}
-		return r.Restore(state)
-	})
-	return info, r, err
 }
 
 // fetchBackedUpImage imports an image from the repository into this server's store. Other machines fetch it from here.

@@ -114,7 +114,7 @@ func (s *serverProcess) openCluster(nc *consensus.Config) error {
 	s.cluster, err = cluster.New(cluster.Config{
 		Member: member, CA: s.ca, Listen: cfg.ClusterListen, Address: address, Name: name, DataDir: cfg.DataDir, Version: Version, Since: s.since, Log: s.log, Now: cfg.now, SealKeys: s.keys,
 		CertificateLife: cfg.CertificateLife, RemoveDeadAfter: cfg.RemoveDeadAfter, Settings: s.settings, Zone: cfg.zone,
-		InterfaceAddrs: net.InterfaceAddrs,
+		InterfaceAddrs: net.InterfaceAddrs, Holdings: s.holdings,
 	})
 	if err != nil {
 		return err
@@ -256,4 +256,22 @@ func (s *serverProcess) serveConsole(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	_ = json.NewEncoder(w).Encode(consoleOutput{data, at})
+}
+
+// holdings reads which buckets and images this server has.
+func (s *serverProcess) holdings() (has cluster.Holdings, err error) {
+	at, err := s.cfg.bucketLocation()
+	if err == nil {
+		has.BucketStore, err = at.StoreID()
+	}
+	images := s.imagesReady.Load()
+	if err != nil || images == nil {
+		return has, cmp.Or(err, errors.New("the image store is not open yet"))
+	}
+
+	all, err := images.List()
+	for _, i := range all {
+		has.Images = append(has.Images, i.Digest)
+	}
+	return has, err
 }

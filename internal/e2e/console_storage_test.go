@@ -149,10 +149,9 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	o := newOwner(t, m)
 	o.snapshotInstance()
 	o.ClickInRow("before upgrade", "Roll back…")
-	o.Submit()
-	o.jobEnds("web was not changed: it has stop protection")
-	o.Inspect("instance after a failed rollback")
+	o.Sees("it has stop protection")
 	o.rollBackRootVolume(web)
+	m.must("ModifyInstanceAttribute", "InstanceId", web, "DisableApiStop.Value", "false")
 
 	o.SignOut()
 	o.m = m.userDenied("DetachVolume")
@@ -160,6 +159,16 @@ func TestConsoleRollbackFailures(t *testing.T) {
 	o.openInstance("web")
 	o.ClickInRow("before upgrade", "Roll back…")
 	o.Sees("is not authorized to perform: ec2:DetachVolume")
+
+	// This policy lets the plan pass, and the job fail.
+	m.iamCall("PutUserPolicy", "UserName", "no-DetachVolume", "PolicyName", "own", "PolicyDocument", `{"Version":"2012-10-17","Statement":[`+
+		`{"Effect":"Allow","Action":"ec2:*","Resource":"*"},{"Effect":"Deny","Action":"ec2:CreateVolume","Resource":"*",`+
+		`"Condition":{"ForAnyValue:StringEquals":{"aws:CalledVia":"jobs.mica"}}}]}`)
+	o.openInstance("web")
+	o.ClickInRow("before upgrade", "Roll back…")
+	o.Submit()
+	o.jobEnds("ec2:CreateVolume")
+	o.Inspect("instance after a failed rollback")
 
 	m.must("TerminateInstances", "InstanceId.1", web)
 	m.until("<name>terminated<", "DescribeInstances")

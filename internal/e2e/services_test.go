@@ -56,8 +56,8 @@ func TestEveryServiceByCLI(t *testing.T) {
 		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
 		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
 	for a := range services.New(services.Config{}).Registry.Actions() {
-		if a.Service == "course" {
-			continue // the AWS CLI does not have it (TestCourseOnSimulatedHosts)
+		if a.Service == "course" || a.Service == "jobs" {
+			continue // the AWS CLI does not have them (TestCourseOnSimulatedHosts, TestSnapshotCommands)
 		}
 		switch a.Name {
 		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":

@@ -1,18 +1,23 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
 	"encoding/base64"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
+	"io"
 	"maps"
 	"net/http"
-	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/instancesnapshot"
@@ -266,125 +271,109 @@ func (m *Mica) checkOtherVolumesSurvive(web string) {
 	}
 }
 
-// dyingClient returns a client that loses its connection when it has made a number of changes. The last response is lost too.
-func (m *Mica) dyingClient(changes int) instancesnapshot.Client {
-	lost := errors.New("the connection was lost")
-	return instancesnapshot.Client{EC2: func(_ context.Context, action string, out any, params ...string) error {
-		if changes == 0 {
-			return lost
+// jobs returns a client of the jobs API with m's keys.
+func (m *Mica) jobs() instancesnapshot.Client {
+	return instancesnapshot.Client{Jobs: func(ctx context.Context, action string, in map[string]any, out any) error {
+		body, err := json.Marshal(in)
+		if err != nil {
+			return err
 		}
-		form := url.Values{}
-		for n := 0; n < len(params); n += 2 {
-			if params[n+1] != "" {
-				form.Set(params[n], params[n+1])
-			}
+		r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+m.HTTP, bytes.NewReader(body))
+		if err != nil {
+			return err
 		}
-		status, body, err := m.Post("ec2", "2016-11-15", action, form)
-		if !strings.HasPrefix(action, "Describe") && !form.Has("DryRun") {
-			changes--
+		r.Close, r.Header = true, http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"MicaJobs." + action}}
+		signer := auth.Signer{AccessKey: m.Keys.Access, Secret: m.Keys.Secret, Region: Region, Service: "jobs"}
+		if err := signer.Sign(r, body, time.Now()); err != nil {
+			return err
 		}
-		switch {
-		case err != nil || changes == 0:
-			return errors.Join(err, lost)
-		case status != http.StatusOK:
-			return apierr.New(member(string(body), "Code"), "%s", body)
-		case out == nil:
-			return nil
+
+		resp, err := http.DefaultClient.Do(r)
+		if err != nil {
+			return err
 		}
-		return xml.Unmarshal(body, out)
+		defer resp.Body.Close()
+		if body, err = io.ReadAll(resp.Body); err != nil {
+			return err
+		}
+		if refusal := apierr.FromResponse(resp.StatusCode, body); refusal != nil {
+			return refusal
+		}
+		return json.Unmarshal(body, out)
 	}}
 }
 
-// TestInterruptedRollback interrupts a rollback after each of its changes in turn. The command must then finish it.
-func TestInterruptedRollback(t *testing.T) {
-	m := Start(t, Options{Sim: true})
-	web := m.launchWeb()
-	for _, snapshot := range []string{"root only", "two volumes"} {
-		if snapshot == "two volumes" {
-			m.addDataVolume(web)
-		}
-		m.checkCommand(true, []string{"snapshot", "web", snapshot})
-		for changes := 1; ; changes++ {
-			before, client := m.disksOf(web), m.dyingClient(changes)
-			plan, err := client.PlanRollback(t.Context(), web, "")
-			if err != nil {
-				t.Fatal(err)
-			}
-			if err = client.RollBack(t.Context(), plan); err == nil {
-				t.Logf("%s: interrupted after each of %d changes", snapshot, changes-1)
-				break
-			}
-			if !strings.Contains(err.Error(), "the connection was lost") {
-				t.Fatal(err)
-			}
-			m.checkCommand(true, []string{"rollback", "web", "--yes"})
-			m.checkRolledBack(web, snapshot, before)
-			if state := m.state(web); state != "running" {
-				t.Fatalf("%s, interrupted after %d changes: web is %s", snapshot, changes, state)
-			}
-			testkit.Wait(t, patience, "unused volumes to be deleted", func() bool { return strings.Count(m.must("DescribeVolumes"), "<size>") == len(before) })
-		}
-	}
-}
-
-// TestTwoRollbacks runs the command after a rollback was planned, and then before each of that rollback's changes in turn.
-func TestTwoRollbacks(t *testing.T) {
-	m := Start(t, Options{Sim: true})
-	web := m.launchWeb()
-	for _, snapshot := range []string{"root only", "two volumes"} {
-		if snapshot == "two volumes" {
-			m.addDataVolume(web)
-		}
-		m.checkCommand(true, []string{"snapshot", "web", snapshot})
-		for at := 0; m.overtakeRollback(web, snapshot, at); at++ {
-			t.Logf("%s: overtaken before change %d", snapshot, at)
-		}
-	}
-}
-
-// overtakeRollback runs the command in the middle of another rollback, just before the change with a number. Change 0
-// is the user's confirmation. It reports whether that rollback has so many changes.
-func (m *Mica) overtakeRollback(web, snapshot string, at int) (overtaken bool) {
+// finishDespiteKills runs a plan's job, and kills the server after each step that it can catch.
+func (m *Mica) finishDespiteKills(armed string, plan *instancesnapshot.Plan, err error) {
 	m.t.Helper()
-	before, direct := m.disksOf(web), m.dyingClient(-1)
-	var late string // the action that follows the command
-	overtake := func(action string) {
-		if at--; at == -1 {
-			overtaken, late = true, action
-			m.checkCommand(true, []string{"rollback", "web", "--yes"})
-		}
-	}
-	client := instancesnapshot.Client{EC2: func(ctx context.Context, action string, out any, params ...string) error {
-		if !strings.HasPrefix(action, "Describe") {
-			overtake(action)
-		}
-		return direct.EC2(ctx, action, out, params...)
-	}}
-	plan, err := direct.PlanRollback(m.t.Context(), web, "")
-	if err != nil {
+	arm := func() { err = errors.Join(err, os.WriteFile(armed, []byte("job.step"), 0o600)) }
+	if arm(); err != nil {
 		m.t.Fatal(err)
 	}
-	stale := at == 0
-	overtake("")
-	err = client.RollBack(m.t.Context(), plan)
-	if stale && (err == nil || !strings.Contains(err.Error(), "it was not begun")) {
-		m.t.Fatalf("a rollback with an outdated plan: %v", err)
+	ended := make(chan error, 1)
+	go func() {
+		_, err := m.jobs().Run(m.t.Context(), plan)
+		ended <- err
+	}()
+
+	kills := 0
+	testkit.Wait(m.t, 5*patience, "the job to end", func() bool {
+		if m.process.Exited() {
+			m.WaitDeath()
+			m.Up()
+			if kills++; len(ended) == 0 {
+				arm()
+			}
+		}
+		return len(ended) > 0
+	})
+	m.Kill() // it may be about to kill itself
+	_ = os.Remove(armed)
+	m.Up()
+	if err = errors.Join(err, <-ended); err != nil || kills == 0 {
+		m.t.Fatalf("after %d kills: %v", kills, err)
 	}
-	// Tags are not locks, so a call that is already under way still has its effect. The rollback must then report a failure.
-	switch {
-	case err != nil && late == "StopInstances":
-		m.must("StartInstances", "InstanceId.1", web)
-		m.until("<name>running<", "DescribeInstances", "InstanceId.1", web)
-	case err != nil && late == "CreateReplaceRootVolumeTask": // the command's new root volume was replaced and kept
-		m.must("DeleteVolume", "VolumeId", member(m.must("DescribeVolumes", "Filter.1.Name", "status", "Filter.1.Value.1", "available"), "volumeId"))
-		fallthrough
-	case err != nil && strings.Contains(err.Error(), "roll back again"):
-		m.checkCommand(true, []string{"rollback", "web", "--yes"})
+}
+
+func TestJobsSurviveKills(t *testing.T) {
+	m := Start(t, Options{Sim: true})
+	web := m.launchWeb()
+	m.addDataVolume(web)
+	m.checkCommand(true, []string{"snapshot", "web", "saved"})
+	armed := filepath.Join(m.Dir, "armed")
+	m.Stop()
+	m.Extra = map[string]string{"MICA_FAILPOINT": "@" + armed}
+	m.Up()
+
+	before := m.disksOf(web)
+	plan, err := m.jobs().PlanRollback(t.Context(), web, "")
+	m.finishDespiteKills(armed, plan, err)
+	m.checkRolledBack(web, "saved", before)
+
+	plan, err = m.jobs().PlanClone(t.Context(), web, "", "web2")
+	m.finishDespiteKills(armed, plan, err)
+	if volumes := strings.Count(m.must("DescribeVolumes"), "<size>"); volumes != 4 || m.state(web) != "running" {
+		t.Errorf("there are %d volumes, and web is %s", volumes, m.state(web))
 	}
-	m.checkRolledBack(web, snapshot, before)
-	if state := m.state(web); state != "running" {
-		m.t.Fatalf("web is %s", state)
+	if out := m.checkCommand(true, []string{"job", "list", "web"}, m.instanceNamed("web2")); strings.Count(out, "succeeded") != 2 {
+		t.Errorf("the jobs:\n%s", out)
 	}
-	testkit.Wait(m.t, patience, "unused volumes to be deleted", func() bool { return strings.Count(m.must("DescribeVolumes"), "<size>") == len(before) })
-	return overtaken
+}
+
+// TestOutdatedRollbackPlan confirms a rollback after another one has replaced the volumes that its plan named.
+func TestOutdatedRollbackPlan(t *testing.T) {
+	m := Start(t, Options{Sim: true})
+	web := m.launchWeb()
+	m.checkCommand(true, []string{"snapshot", "web", "saved"})
+	plan, err := m.jobs().PlanRollback(t.Context(), web, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	m.checkCommand(true, []string{"rollback", "web", "--yes"})
+	root := m.disksOf(web)["/dev/xvda"].ID
+	m.checkCommand(true, []string{"rollback", "web", "--dry-run", "--yes"}, "will be lost", "nothing was changed")
+	if _, err := m.jobs().Run(t.Context(), plan); err == nil || root == "" || m.disksOf(web)["/dev/xvda"].ID != root {
+		t.Errorf("the root volume %q was replaced, or the outdated plan was not refused: %v", root, err)
+	}
 }

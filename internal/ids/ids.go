@@ -75,6 +75,7 @@ const (
 	Template          = "template" // of a fast launch
 	Server            = "server"
 	Backup            = "backup"
+	Job               = "job"
 	Cloud             = "cloud" // the owner of a repository
 )
 

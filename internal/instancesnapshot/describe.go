@@ -5,8 +5,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/controlplane/state/model"
 )
 
 // The states of instances that this package acts on.
@@ -17,28 +18,9 @@ const (
 
 // instance is the part of DescribeInstances' response that this package uses.
 type instance struct {
-	ID         string   `xml:"instanceId"`
-	State      string   `xml:"instanceState>name"`
-	ReasonCode string   `xml:"stateReason>code"`
-	Reason     string   `xml:"stateReason>message"`
-	Type       string   `xml:"instanceType"`
-	Image      string   `xml:"imageId"`
-	Key        string   `xml:"keyName"`
-	Zone       string   `xml:"placement>availabilityZone"`
-	VPC        string   `xml:"vpcId"`
-	Subnet     string   `xml:"subnetId"`
-	PublicIP   string   `xml:"ipAddress"`
-	Outpost    string   `xml:"outpostArn"` // set if an interface is on a LAN
-	Profile    string   `xml:"iamInstanceProfile>arn"`
-	RootDevice string   `xml:"rootDeviceName"`
-	Groups     []string `xml:"groupSet>item>groupId"`
-	Metadata   struct {
-		Tokens   string `xml:"httpTokens"`
-		HopLimit string `xml:"httpPutResponseHopLimit"`
-		Endpoint string `xml:"httpEndpoint"`
-		Tags     string `xml:"instanceMetadataTags"`
-	} `xml:"metadataOptions"`
-	Tags tagSet `xml:"tagSet>item"`
+	ID    string `xml:"instanceId"`
+	State string `xml:"instanceState>name"`
+	Tags  tagSet `xml:"tagSet>item"`
 }
 
 func (i *instance) name() string { return cmp.Or(i.Tags.get("Name"), i.ID) }
@@ -76,48 +58,15 @@ func (c Client) settled(ctx context.Context, id string) (i *instance, err error)
 	return i, err
 }
 
-// started waits until an instance that was asked to start is running.
-func (c Client) started(ctx context.Context, id string) (*instance, error) {
-	i, err := c.settled(ctx, id)
-	if err == nil && i.State != running {
-		err = fmt.Errorf("%s did not start: %s", i.name(), i.Reason)
-	}
-	return i, err
-}
-
 // volume is the part of DescribeVolumes' response that this package uses.
 type volume struct {
-	ID                  string `xml:"volumeId"`
-	State               string `xml:"status"`
-	Snapshot            string `xml:"snapshotId"`
-	GiB                 int    `xml:"size"`
-	Type                string `xml:"volumeType"`
-	IOPS                string `xml:"iops"`
-	Throughput          string `xml:"throughput"`
-	KMSKey              string `xml:"kmsKeyId"`
-	Instance            string `xml:"attachmentSet>item>instanceId"`
-	Device              string `xml:"attachmentSet>item>device"`
-	DeleteOnTermination bool   `xml:"attachmentSet>item>deleteOnTermination"`
-	Tags                tagSet `xml:"tagSet>item"`
+	ID     string `xml:"volumeId"`
+	Device string `xml:"attachmentSet>item>device"`
+	Tags   tagSet `xml:"tagSet>item"`
 }
-
-// tagOrigin is on a volume that a rollback created. Its value is the first volume in the line of volumes that it replaces.
-const tagOrigin = "mica:origin"
 
 // origin identifies a volume across rollbacks, which change its ID.
-func (v *volume) origin() string { return cmp.Or(v.Tags.get(tagOrigin), v.ID) }
-
-// shapeParams returns the parameters that give a new volume v's type and rates, and at least a size.
-func (v *volume) shapeParams(prefix, sizeParam string, minGiB int) []string {
-	params := []string{prefix + "VolumeType", v.Type, prefix + sizeParam, strconv.Itoa(max(v.GiB, minGiB))}
-	switch v.Type { // other types report rates, but refuse them in a request
-	case "gp3":
-		return append(params, prefix+"Iops", v.IOPS, prefix+"Throughput", v.Throughput)
-	case "io1", "io2":
-		return append(params, prefix+"Iops", v.IOPS)
-	}
-	return params
-}
+func (v *volume) origin() string { return cmp.Or(v.Tags.get(model.TagOrigin), v.ID) }
 
 func (c Client) volumes(ctx context.Context, params ...string) ([]*volume, error) {
 	var out struct {
@@ -130,25 +79,4 @@ func (c Client) volumes(ctx context.Context, params ...string) ([]*volume, error
 func (c Client) attachedVolumes(ctx context.Context, instanceID string) ([]*volume, error) {
 	all, err := c.volumes(ctx, filter("attachment.instance-id", instanceID)...)
 	return slices.DeleteFunc(all, func(v *volume) bool { return strings.HasPrefix(v.Device, "/dev/sr") }), err // images leave CDs out
-}
-
-// available waits until a new or detached volume can be attached.
-func (c Client) available(ctx context.Context, id string) error {
-	return wait(ctx, func() (bool, error) {
-		found, err := c.volumes(ctx, "VolumeId.1", id)
-		if err == nil && (len(found) == 0 || found[0].State == "error" || found[0].State == "deleting") {
-			err = fmt.Errorf("the volume %s failed or was deleted", id)
-		}
-		return err == nil && found[0].State == "available", err
-	})
-}
-
-// find returns the first volume that matches, or nil.
-func find(all []*volume, match func(*volume) bool) *volume {
-	for _, v := range all {
-		if match(v) {
-			return v
-		}
-	}
-	return nil
 }

@@ -18,9 +18,9 @@ import (
 
 // The tags of a snapshot's image, besides Name.
 const (
-	tagSnapshotOf   = "mica:snapshot-of"   // the instance's ID
+	TagSnapshotOf   = "mica:snapshot-of"   // the instance's ID
 	tagInstanceName = "mica:instance-name" // the instance's name at the time, for when it is terminated
-	tagVolume       = "mica:volume:"       // followed by a device name; the value is the origin of that volume
+	TagVolume       = "mica:volume:"       // followed by a device name; the value is the origin of that volume
 )
 
 // The states of a snapshot, which are those of its image.
@@ -45,15 +45,9 @@ type Snapshot struct {
 
 // Disk is one volume in a Snapshot.
 type Disk struct {
-	Device              string `xml:"deviceName" json:"device"`
-	Snapshot            string `xml:"ebs>snapshotId" json:"snapshot_id"`
-	GiB                 int    `xml:"ebs>volumeSize" json:"size_gib"`
-	Type                string `xml:"ebs>volumeType" json:"-"`
-	IOPS                string `xml:"ebs>iops" json:"-"`
-	Throughput          string `xml:"ebs>throughput" json:"-"`
-	DeleteOnTermination bool   `xml:"ebs>deleteOnTermination" json:"-"`
-
-	origin string
+	Device   string `xml:"deviceName" json:"device"`
+	Snapshot string `xml:"ebs>snapshotId" json:"snapshot_id"`
+	GiB      int    `xml:"ebs>volumeSize" json:"size_gib"`
 }
 
 // GiB returns the total size of the snapshot's volumes.
@@ -79,7 +73,7 @@ func (s *Snapshot) usable() error {
 
 // List returns the snapshots of an instance, or of all instances if instanceID is empty. The newest is first.
 func (c Client) List(ctx context.Context, instanceID string) ([]*Snapshot, error) {
-	return c.snapshots(ctx, filter("tag:"+tagSnapshotOf, cmp.Or(escapeWildcards(instanceID), "*")))
+	return c.snapshots(ctx, filter("tag:"+TagSnapshotOf, cmp.Or(escapeWildcards(instanceID), "*")))
 }
 
 // Get returns the snapshot with an image ID.
@@ -119,11 +113,8 @@ func (c Client) snapshots(ctx context.Context, params []string) ([]*Snapshot, er
 	all := []*Snapshot{}
 	for _, i := range images {
 		s := &Snapshot{
-			ID: i.ID, Name: cmp.Or(i.Tags.get("Name"), i.ID), Instance: i.Tags.get(tagSnapshotOf), InstanceName: i.Tags.get(tagInstanceName),
+			ID: i.ID, Name: cmp.Or(i.Tags.get("Name"), i.ID), Instance: i.Tags.get(TagSnapshotOf), InstanceName: i.Tags.get(tagInstanceName),
 			Created: i.Created, State: i.State, Disks: i.Disks,
-		}
-		for n := range s.Disks {
-			s.Disks[n].origin = i.Tags.get(tagVolume + s.Disks[n].Device)
 		}
 		all = append(all, s)
 	}
@@ -167,8 +158,8 @@ func (c Client) addProgress(ctx context.Context, all []*Snapshot) error {
 // maxName leaves room in a tag's value for the instance's name.
 const maxName = 100
 
-// checkName returns the name of a snapshot or clone without surrounding spaces.
-func checkName(name string) (string, error) {
+// CheckName returns the name of a snapshot or clone without surrounding spaces.
+func CheckName(name string) (string, error) {
 	name = strings.TrimSpace(name)
 	switch {
 	case name == "":
@@ -183,7 +174,7 @@ func checkName(name string) (string, error) {
 
 // Create begins a snapshot of a running or stopped instance, and returns its ID. The default name is the time in UTC.
 func (c Client) Create(ctx context.Context, instanceID, name string) (string, error) {
-	name, err := checkName(cmp.Or(strings.TrimSpace(name), time.Now().UTC().Format("2006-01-02-150405")))
+	name, err := CheckName(cmp.Or(strings.TrimSpace(name), time.Now().UTC().Format("2006-01-02-150405")))
 	if err != nil {
 		return "", err
 	}
@@ -195,16 +186,16 @@ func (c Client) Create(ctx context.Context, instanceID, name string) (string, er
 	if err != nil {
 		return "", err
 	}
-	tags := map[string]string{"Name": name, tagSnapshotOf: i.ID, tagInstanceName: i.name()}
+	tags := map[string]string{"Name": name, TagSnapshotOf: i.ID, tagInstanceName: i.name()}
 	for _, v := range volumes {
-		tags[tagVolume+v.Device] = v.origin()
+		tags[TagVolume+v.Device] = v.origin()
 	}
 	// Image names are unique, so the API refuses a second snapshot with this name even if both are requested at once.
 	sum := sha256.Sum256([]byte(name))
 	params := slices.Concat(
 		[]string{"InstanceId", i.ID, "NoReboot", "true", "Name", fmt.Sprintf("snapshot-%s-%x", i.ID, sum[:6])},
 		tagSpec(1, "image", tags),
-		tagSpec(2, "snapshot", map[string]string{"Name": fmt.Sprintf("%.100s: %s", i.name(), name), tagSnapshotOf: i.ID}),
+		tagSpec(2, "snapshot", map[string]string{"Name": fmt.Sprintf("%.100s: %s", i.name(), name), TagSnapshotOf: i.ID}),
 	)
 	var out struct {
 		ID string `xml:"imageId"`

@@ -8,7 +8,7 @@ import (
 
 var backupMutants = []mutant{
 	{"the last copy of a volume expires", "controlplane/backup/expire.go",
-		"covered[s.Volume], keep = true, true", "covered[s.Volume] = true"},
+		"covered[v.ID], keep = true, true", "covered[v.ID] = true"},
 	{"the last copy of a bucket expires", "controlplane/backup/expire.go",
 		"covered[id], keep = true, true", "covered[id] = true"},
 	{"incomplete backups displace the complete ones", "controlplane/backup/expire.go",

@@ -1,11 +1,8 @@
 package nemesis
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"io"
-	"net"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
@@ -15,47 +12,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 )
 
-// peers are the other hosts, as one host's agent reaches them. The first line of a
-// connection is who calls: TLS proves that where it is real.
-type peers struct{ h *host }
-
 func (h *host) migration() string { return h.name + ":guests" }
-
-// Serve implements migrate.Peers.
-func (p peers) Serve(ctx context.Context, accept func(string, net.Conn)) error {
-	l, err := p.h.c.net.Listen(p.h.migration())
-	if err != nil {
-		return err
-	}
-	stop := context.AfterFunc(ctx, func() { l.Close() })
-	defer stop()
-	for {
-		c, err := l.Accept()
-		if err != nil {
-			return err
-		}
-		go func() {
-			var who [32]byte
-			if _, err := io.ReadFull(c, who[:]); err != nil {
-				c.Close()
-				return
-			}
-			accept(string(bytes.TrimRight(who[:], "\x00")), c)
-		}()
-	}
-}
-
-// Dial implements migrate.Peers.
-func (p peers) Dial(ctx context.Context, _, address string) (net.Conn, error) {
-	c, err := p.h.c.net.Dial(ctx, p.h.name, address)
-	if err != nil {
-		return nil, err
-	}
-	var who [32]byte
-	copy(who[:], p.h.id)
-	_, err = c.Write(who[:])
-	return c, err
-}
 
 // Send implements hypervisor.Migrator.
 func (m *machine) Send(ctx context.Context, instance string, epoch int64, route hypervisor.Route, to hypervisor.Receiver) (hypervisor.Sent, error) {

@@ -11,7 +11,7 @@ import (
 
 // everyRun are the long tests that CI never leaves out: a Debian guest whose cloud-init runs user data, a Terraform apply,
 // a launch in a browser, and the upgrade from the previous schema.
-var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema11"}
+var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema12"}
 
 // ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, however long the rest took.
 func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Duration) error {

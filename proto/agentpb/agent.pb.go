@@ -10,11 +10,12 @@
 package agentpb
 
 import (
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -234,7 +235,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62, 0}
+	return file_agent_proto_rawDescGZIP(), []int{65, 0}
 }
 
 type NATStatus_State int32
@@ -280,7 +281,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86, 0}
+	return file_agent_proto_rawDescGZIP(), []int{89, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -328,7 +329,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88, 0}
+	return file_agent_proto_rawDescGZIP(), []int{91, 0}
 }
 
 type VolumeStatus_State int32
@@ -377,7 +378,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90, 0}
+	return file_agent_proto_rawDescGZIP(), []int{93, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -430,7 +431,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91, 0}
+	return file_agent_proto_rawDescGZIP(), []int{94, 0}
 }
 
 type Measurements struct {
@@ -4989,6 +4990,11 @@ type Volume struct {
 	// snapshot_variables is set on a root volume that has replaced another. If it has no UEFI variables yet, it gets those
 	// that its snapshot carries.
 	SnapshotVariables bool `protobuf:"varint,813,opt,name=snapshot_variables,json=snapshotVariables,proto3" json:"snapshot_variables,omitempty"`
+	// snapshot_at is set if the snapshot is in another host's repository. All of it is then fetched before the volume is used.
+	SnapshotAt *PeerRepository `protobuf:"bytes,1300,opt,name=snapshot_at,json=snapshotAt,proto3" json:"snapshot_at,omitempty"`
+	// replaces is the root volume that this one takes the place of. If this volume has no TPM state, it gets that of the other.
+	Replaces string `protobuf:"bytes,1301,opt,name=replaces,proto3" json:"replaces,omitempty"`
+	Missing  bool   `protobuf:"varint,1302,opt,name=missing,proto3" json:"missing,omitempty"` // the servers have heard that the file is missing
 	// from is set while the volume's file is on another host and is to come here. It is copied
 	// whole, and its status says when it has arrived; guests that have the volume wait for it.
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
@@ -5162,6 +5168,27 @@ func (x *Volume) GetSnapshotVariables() bool {
 	return false
 }
 
+func (x *Volume) GetSnapshotAt() *PeerRepository {
+	if x != nil {
+		return x.SnapshotAt
+	}
+	return nil
+}
+
+func (x *Volume) GetReplaces() string {
+	if x != nil {
+		return x.Replaces
+	}
+	return ""
+}
+
+func (x *Volume) GetMissing() bool {
+	if x != nil {
+		return x.Missing
+	}
+	return false
+}
+
 func (x *Volume) GetFrom() *VolumeFrom {
 	if x != nil {
 		return x.From
@@ -5280,6 +5307,7 @@ type VolumeFrom struct {
 	Host          string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"`
 	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"` // of the other's agent: its Hello's migration
 	Move          int64                  `protobuf:"varint,3,opt,name=move,proto3" json:"move,omitempty"`      // the volume's moves are numbered from 1: a file of an older one is a stale copy
+	Files         bool                   `protobuf:"varint,1300,opt,name=files,proto3" json:"files,omitempty"` // the other host also sends the UEFI variables, the TPM state and the saved memory
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5335,6 +5363,188 @@ func (x *VolumeFrom) GetMove() int64 {
 	return 0
 }
 
+func (x *VolumeFrom) GetFiles() bool {
+	if x != nil {
+		return x.Files
+	}
+	return false
+}
+
+// PeerRepository is a repository that another host's agent serves.
+type PeerRepository struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Host          string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"`
+	Address       string                 `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"` // of its agent: its Hello's migration
+	Id            string                 `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PeerRepository) Reset() {
+	*x = PeerRepository{}
+	mi := &file_agent_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PeerRepository) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PeerRepository) ProtoMessage() {}
+
+func (x *PeerRepository) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PeerRepository.ProtoReflect.Descriptor instead.
+func (*PeerRepository) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{51}
+}
+
+func (x *PeerRepository) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+func (x *PeerRepository) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *PeerRepository) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+// CopySnapshots has a host copy folders from another host's repository into its own, and read them back.
+type CopySnapshots struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	From          *PeerRepository        `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"`
+	To            string                 `protobuf:"bytes,2,opt,name=to,proto3" json:"to,omitempty"` // the id that the host's own repository must have
+	Folders       []string               `protobuf:"bytes,3,rep,name=folders,proto3" json:"folders,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CopySnapshots) Reset() {
+	*x = CopySnapshots{}
+	mi := &file_agent_proto_msgTypes[52]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CopySnapshots) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CopySnapshots) ProtoMessage() {}
+
+func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[52]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CopySnapshots.ProtoReflect.Descriptor instead.
+func (*CopySnapshots) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{52}
+}
+
+func (x *CopySnapshots) GetFrom() *PeerRepository {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *CopySnapshots) GetTo() string {
+	if x != nil {
+		return x.To
+	}
+	return ""
+}
+
+func (x *CopySnapshots) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
+// RemoveSnapshots has a host delete folders of its repository, after they were copied to another.
+type RemoveSnapshots struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Repository    string                 `protobuf:"bytes,1,opt,name=repository,proto3" json:"repository,omitempty"`
+	Folders       []string               `protobuf:"bytes,2,rep,name=folders,proto3" json:"folders,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveSnapshots) Reset() {
+	*x = RemoveSnapshots{}
+	mi := &file_agent_proto_msgTypes[53]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveSnapshots) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveSnapshots) ProtoMessage() {}
+
+func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[53]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
+func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{53}
+}
+
+func (x *RemoveSnapshots) GetRepository() string {
+	if x != nil {
+		return x.Repository
+	}
+	return ""
+}
+
+func (x *RemoveSnapshots) GetFolders() []string {
+	if x != nil {
+		return x.Folders
+	}
+	return nil
+}
+
 // Snapshot is one that is to be made of a volume of this host, and put into its repository.
 type Snapshot struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -5356,7 +5566,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5368,7 +5578,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5381,7 +5591,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Snapshot) GetId() string {
@@ -5486,7 +5696,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5498,7 +5708,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5511,7 +5721,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Import) GetUrl() string {
@@ -5634,7 +5844,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5646,7 +5856,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5659,7 +5869,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -5721,7 +5931,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5733,7 +5943,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5746,7 +5956,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Export) GetId() string {
@@ -5817,7 +6027,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5829,7 +6039,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5842,7 +6052,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -5880,7 +6090,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5892,7 +6102,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5905,7 +6115,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Line) GetId() string {
@@ -5967,7 +6177,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5979,7 +6189,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5992,7 +6202,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *VPC) GetId() string {
@@ -6132,7 +6342,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6144,7 +6354,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6157,7 +6367,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ACL) GetId() string {
@@ -6195,7 +6405,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6207,7 +6417,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6220,7 +6430,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -6278,7 +6488,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6290,7 +6500,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6303,7 +6513,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Peering) GetId() string {
@@ -6353,7 +6563,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6365,7 +6575,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6378,7 +6588,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *HostedZone) GetId() string {
@@ -6426,7 +6636,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6438,7 +6648,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6451,7 +6661,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -6563,7 +6773,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6575,7 +6785,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6588,7 +6798,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *PrefixList) GetId() string {
@@ -6631,7 +6841,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6643,7 +6853,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6656,7 +6866,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Name) GetHost() string {
@@ -6734,7 +6944,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6746,7 +6956,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6759,7 +6969,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *FlowLog) GetId() string {
@@ -6836,7 +7046,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6848,7 +7058,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6861,7 +7071,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -6893,7 +7103,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6905,7 +7115,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6918,7 +7128,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -6967,7 +7177,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6979,7 +7189,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6992,7 +7202,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -7031,7 +7241,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7043,7 +7253,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7056,7 +7266,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -7115,7 +7325,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7127,7 +7337,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7140,7 +7350,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -7195,7 +7405,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7207,7 +7417,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7220,7 +7430,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Subnet) GetId() string {
@@ -7296,7 +7506,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7308,7 +7518,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7321,7 +7531,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Route) GetDestination() string {
@@ -7350,7 +7560,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7362,7 +7572,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7375,7 +7585,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -7403,7 +7613,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7415,7 +7625,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7428,7 +7638,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Remote) GetId() string {
@@ -7517,7 +7727,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7529,7 +7739,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7542,7 +7752,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Group) GetId() string {
@@ -7612,7 +7822,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7624,7 +7834,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7637,7 +7847,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Neighbour) GetId() string {
@@ -7705,7 +7915,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7717,7 +7927,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7730,7 +7940,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Rule) GetId() string {
@@ -7806,7 +8016,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7818,7 +8028,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7831,7 +8041,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -7900,7 +8110,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7912,7 +8122,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7925,7 +8135,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -7948,7 +8158,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7960,7 +8170,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7973,7 +8183,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -8029,7 +8239,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8041,7 +8251,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8054,7 +8264,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -8170,7 +8380,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8182,7 +8392,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8195,7 +8405,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -8252,7 +8462,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8264,7 +8474,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8277,7 +8487,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -8342,7 +8552,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8354,7 +8564,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8367,7 +8577,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -8502,7 +8712,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8514,7 +8724,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8527,7 +8737,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -8563,7 +8773,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8575,7 +8785,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8588,7 +8798,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *NATStatus) GetId() string {
@@ -8633,7 +8843,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8645,7 +8855,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8658,7 +8868,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -8791,7 +9001,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8803,7 +9013,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8816,7 +9026,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -8844,7 +9054,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8856,7 +9066,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8869,7 +9079,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Step) GetName() string {
@@ -8903,13 +9113,14 @@ type VolumeStatus struct {
 	Impaired      string                 `protobuf:"bytes,182,opt,name=impaired,proto3" json:"impaired,omitempty"`               // what is wrong with the volume now, such as that its host's disk is full; empty: nothing
 	Loading       bool                   `protobuf:"varint,390,opt,name=loading,proto3" json:"loading,omitempty"`                // its file has not all of its snapshot yet
 	Loaded        int32                  `protobuf:"varint,391,opt,name=loaded,proto3" json:"loaded,omitempty"`                  // percent, while it is loading
+	Missing       bool                   `protobuf:"varint,1300,opt,name=missing,proto3" json:"missing,omitempty"`               // the volume was written, and the host does not find its file
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8921,7 +9132,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8934,7 +9145,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -8993,6 +9204,13 @@ func (x *VolumeStatus) GetLoaded() int32 {
 	return 0
 }
 
+func (x *VolumeStatus) GetMissing() bool {
+	if x != nil {
+		return x.Missing
+	}
+	return false
+}
+
 // SnapshotStatus is of a snapshot that is to be made or removed.
 type SnapshotStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9017,7 +9235,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9029,7 +9247,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9042,7 +9260,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -9181,6 +9399,8 @@ type Command struct {
 	//	*Command_UseRepository
 	//	*Command_RepositoryCall
 	//	*Command_SetAside
+	//	*Command_CopySnapshots
+	//	*Command_RemoveSnapshots
 	Kind          isCommand_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -9188,7 +9408,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9200,7 +9420,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9213,7 +9433,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Command) GetId() uint64 {
@@ -9455,6 +9675,24 @@ func (x *Command) GetSetAside() *SetAside {
 	return nil
 }
 
+func (x *Command) GetCopySnapshots() *CopySnapshots {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_CopySnapshots); ok {
+			return x.CopySnapshots
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRemoveSnapshots() *RemoveSnapshots {
+	if x != nil {
+		if x, ok := x.Kind.(*Command_RemoveSnapshots); ok {
+			return x.RemoveSnapshots
+		}
+	}
+	return nil
+}
+
 type isCommand_Kind interface {
 	isCommand_Kind()
 }
@@ -9559,6 +9797,14 @@ type Command_SetAside struct {
 	SetAside *SetAside `protobuf:"bytes,702,opt,name=set_aside,json=setAside,proto3,oneof"`
 }
 
+type Command_CopySnapshots struct {
+	CopySnapshots *CopySnapshots `protobuf:"bytes,1300,opt,name=copy_snapshots,json=copySnapshots,proto3,oneof"`
+}
+
+type Command_RemoveSnapshots struct {
+	RemoveSnapshots *RemoveSnapshots `protobuf:"bytes,1301,opt,name=remove_snapshots,json=removeSnapshots,proto3,oneof"`
+}
+
 func (*Command_ConsoleOutput) isCommand_Kind() {}
 
 func (*Command_OpenConsole) isCommand_Kind() {}
@@ -9609,6 +9855,10 @@ func (*Command_RepositoryCall) isCommand_Kind() {}
 
 func (*Command_SetAside) isCommand_Kind() {}
 
+func (*Command_CopySnapshots) isCommand_Kind() {}
+
+func (*Command_RemoveSnapshots) isCommand_Kind() {}
+
 // GuestExec runs a short script with /bin/sh, as root, through qemu-guest-agent. The reply's data is its standard output,
 // which is untrusted. After an error the script may or may not have run. Without a script, the reply's data is the guest
 // agent's version. Only for hosts with the feature "guest-exec".
@@ -9623,7 +9873,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9635,7 +9885,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9648,7 +9898,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -9684,7 +9934,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9696,7 +9946,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9709,7 +9959,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -9736,7 +9986,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9748,7 +9998,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9761,7 +10011,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -9780,7 +10030,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9792,7 +10042,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9805,7 +10055,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -9819,7 +10069,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9831,7 +10081,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9844,7 +10094,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -9867,7 +10117,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9879,7 +10129,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9892,7 +10142,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -9933,7 +10183,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9945,7 +10195,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9958,7 +10208,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -9986,7 +10236,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9998,7 +10248,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10011,7 +10261,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -10066,7 +10316,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10078,7 +10328,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10091,7 +10341,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -10135,7 +10385,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10147,7 +10397,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10160,7 +10410,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -10394,7 +10644,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10406,7 +10656,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10419,7 +10669,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -10496,7 +10746,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10508,7 +10758,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10521,7 +10771,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -10542,7 +10792,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10554,7 +10804,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10567,7 +10817,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -10590,7 +10840,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10602,7 +10852,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10615,7 +10865,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *KeepState) GetName() string {
@@ -10660,7 +10910,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10672,7 +10922,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10685,7 +10935,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -10732,7 +10982,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10744,7 +10994,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10757,7 +11007,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -10813,7 +11063,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10825,7 +11075,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10838,7 +11088,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -10874,7 +11124,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10886,7 +11136,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10899,7 +11149,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -10936,7 +11186,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10948,7 +11198,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10961,7 +11211,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -11003,7 +11253,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11015,7 +11265,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11028,7 +11278,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -11055,7 +11305,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11067,7 +11317,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11080,7 +11330,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -11107,7 +11357,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11119,7 +11369,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11132,7 +11382,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -11160,7 +11410,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11172,7 +11422,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11185,7 +11435,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -11215,7 +11465,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11227,7 +11477,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11240,7 +11490,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -11280,7 +11530,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11292,7 +11542,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11305,7 +11555,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -11332,7 +11582,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11344,7 +11594,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11357,7 +11607,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -11431,7 +11681,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11443,7 +11693,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11456,7 +11706,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -11514,7 +11764,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11526,7 +11776,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11539,7 +11789,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -11581,7 +11831,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11593,7 +11843,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11606,7 +11856,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Watch) GetName() string {
@@ -11669,7 +11919,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11681,7 +11931,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11694,7 +11944,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *EndWatch) GetName() string {
@@ -11727,7 +11977,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11739,7 +11989,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11752,7 +12002,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -11817,7 +12067,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11829,7 +12079,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11842,7 +12092,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Sighting) GetLink() string {
@@ -11885,7 +12135,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11897,7 +12147,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11910,7 +12160,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -11954,7 +12204,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11966,7 +12216,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11979,7 +12229,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -12031,7 +12281,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12043,7 +12293,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12056,7 +12306,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -12095,7 +12345,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12107,7 +12357,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12120,7 +12370,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 type TrustReply struct {
@@ -12132,7 +12382,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12144,7 +12394,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12157,7 +12407,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -12178,7 +12428,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12190,7 +12440,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12203,7 +12453,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -12235,7 +12485,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12247,7 +12497,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12260,7 +12510,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -12316,7 +12566,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12328,7 +12578,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12341,7 +12591,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -12371,7 +12621,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12383,7 +12633,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12396,7 +12646,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -12430,7 +12680,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12442,7 +12692,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12491,7 +12741,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12503,7 +12753,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[139]
+	mi := &file_agent_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12613,7 +12863,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12625,7 +12875,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[140]
+	mi := &file_agent_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12714,7 +12964,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12726,7 +12976,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[141]
+	mi := &file_agent_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12768,7 +13018,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12780,7 +13030,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12834,7 +13084,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12846,7 +13096,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12891,7 +13141,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12903,7 +13153,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12984,7 +13234,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12996,7 +13246,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13082,7 +13332,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13094,7 +13344,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13163,7 +13413,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13175,7 +13425,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[150]
+	mi := &file_agent_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13226,7 +13476,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13238,7 +13488,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13251,7 +13501,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66, 0}
+	return file_agent_proto_rawDescGZIP(), []int{69, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -13311,7 +13561,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13323,7 +13573,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[154]
+	mi := &file_agent_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13336,7 +13586,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66, 1}
+	return file_agent_proto_rawDescGZIP(), []int{69, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -13398,7 +13648,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13410,7 +13660,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[155]
+	mi := &file_agent_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13423,7 +13673,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66, 2}
+	return file_agent_proto_rawDescGZIP(), []int{69, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -13452,7 +13702,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13464,7 +13714,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13477,7 +13727,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67, 0}
+	return file_agent_proto_rawDescGZIP(), []int{70, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -13519,7 +13769,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13531,7 +13781,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13544,7 +13794,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98, 0}
+	return file_agent_proto_rawDescGZIP(), []int{101, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -13581,7 +13831,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13593,7 +13843,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13606,7 +13856,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98, 1}
+	return file_agent_proto_rawDescGZIP(), []int{101, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -13649,7 +13899,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13661,7 +13911,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13674,7 +13924,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 0}
+	return file_agent_proto_rawDescGZIP(), []int{105, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -13708,7 +13958,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13720,7 +13970,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13733,7 +13983,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 1}
+	return file_agent_proto_rawDescGZIP(), []int{105, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -13761,7 +14011,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13773,7 +14023,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[162]
+	mi := &file_agent_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13786,7 +14036,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 2}
+	return file_agent_proto_rawDescGZIP(), []int{105, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -13813,7 +14063,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13825,7 +14075,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13838,7 +14088,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 3}
+	return file_agent_proto_rawDescGZIP(), []int{105, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -13858,7 +14108,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13870,7 +14120,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13883,7 +14133,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 4}
+	return file_agent_proto_rawDescGZIP(), []int{105, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -13910,7 +14160,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13922,7 +14172,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13935,7 +14185,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 5}
+	return file_agent_proto_rawDescGZIP(), []int{105, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -13966,7 +14216,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13978,7 +14228,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13991,7 +14241,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 6}
+	return file_agent_proto_rawDescGZIP(), []int{105, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -14042,7 +14292,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14054,7 +14304,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14067,7 +14317,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 7}
+	return file_agent_proto_rawDescGZIP(), []int{105, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -14111,7 +14361,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14123,7 +14373,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14136,7 +14386,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102, 8}
+	return file_agent_proto_rawDescGZIP(), []int{105, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -14715,7 +14965,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xfe\x04\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xf7\x05\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -14736,7 +14986,14 @@ const file_agent_proto_rawDesc = "" +
 	"\x02cd\x18\xaa\x06 \x01(\bR\x02cd\x123\n" +
 	"\acd_from\x18\xab\x06 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x06cdFrom\x12\x14\n" +
 	"\x05cd_to\x18\xac\x06 \x01(\tR\x04cdTo\x12.\n" +
-	"\x12snapshot_variables\x18\xad\x06 \x01(\bR\x11snapshotVariables\x12.\n" +
+	"\x12snapshot_variables\x18\xad\x06 \x01(\bR\x11snapshotVariables\x12?\n" +
+	"\vsnapshot_at\x18\x94\n" +
+	" \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\n" +
+	"snapshotAt\x12\x1b\n" +
+	"\breplaces\x18\x95\n" +
+	" \x01(\tR\breplaces\x12\x19\n" +
+	"\amissing\x18\x96\n" +
+	" \x01(\bR\amissing\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
 	"\n" +
@@ -14744,12 +15001,27 @@ const file_agent_proto_rawDesc = "" +
 	"\ahost_id\x18\xca\x02 \x01(\tR\x06hostId\x12\x0f\n" +
 	"\x02id\x18\xcb\x02 \x01(\tR\x02id\"\x1c\n" +
 	"\aDataKey\x12\x11\n" +
-	"\x03key\x18\xca\x02 \x01(\fR\x03key\"N\n" +
+	"\x03key\x18\xca\x02 \x01(\fR\x03key\"e\n" +
 	"\n" +
 	"VolumeFrom\x12\x12\n" +
 	"\x04host\x18\x01 \x01(\tR\x04host\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x12\n" +
-	"\x04move\x18\x03 \x01(\x03R\x04move\"\xd7\x02\n" +
+	"\x04move\x18\x03 \x01(\x03R\x04move\x12\x15\n" +
+	"\x05files\x18\x94\n" +
+	" \x01(\bR\x05files\"N\n" +
+	"\x0ePeerRepository\x12\x12\n" +
+	"\x04host\x18\x01 \x01(\tR\x04host\x12\x18\n" +
+	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id\"l\n" +
+	"\rCopySnapshots\x121\n" +
+	"\x04from\x18\x01 \x01(\v2\x1d.mica.agent.v1.PeerRepositoryR\x04from\x12\x0e\n" +
+	"\x02to\x18\x02 \x01(\tR\x02to\x12\x18\n" +
+	"\afolders\x18\x03 \x03(\tR\afolders\"K\n" +
+	"\x0fRemoveSnapshots\x12\x1e\n" +
+	"\n" +
+	"repository\x18\x01 \x01(\tR\n" +
+	"repository\x12\x18\n" +
+	"\afolders\x18\x02 \x03(\tR\afolders\"\xd7\x02\n" +
 	"\bSnapshot\x12\x0f\n" +
 	"\x02id\x18\xa2\x02 \x01(\tR\x02id\x12\x1c\n" +
 	"\tvolume_id\x18\xa3\x02 \x01(\tR\bvolumeId\x12\x17\n" +
@@ -15133,7 +15405,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\fat_unix_nano\x18\x02 \x01(\x03R\n" +
 	"atUnixNano\x12\x16\n" +
-	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xa8\x02\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xc3\x02\n" +
 	"\fVolumeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x127\n" +
 	"\x05state\x18\x02 \x01(\x0e2!.mica.agent.v1.VolumeStatus.StateR\x05state\x12\x18\n" +
@@ -15142,7 +15414,9 @@ const file_agent_proto_rawDesc = "" +
 	"\aarrived\x18\xb5\x01 \x01(\x03R\aarrived\x12\x1b\n" +
 	"\bimpaired\x18\xb6\x01 \x01(\tR\bimpaired\x12\x19\n" +
 	"\aloading\x18\x86\x03 \x01(\bR\aloading\x12\x17\n" +
-	"\x06loaded\x18\x87\x03 \x01(\x05R\x06loaded\"-\n" +
+	"\x06loaded\x18\x87\x03 \x01(\x05R\x06loaded\x12\x19\n" +
+	"\amissing\x18\x94\n" +
+	" \x01(\bR\amissing\"-\n" +
 	"\x05State\x12\v\n" +
 	"\aCREATED\x10\x00\x12\v\n" +
 	"\aDELETED\x10\x01\x12\n" +
@@ -15169,7 +15443,7 @@ const file_agent_proto_rawDesc = "" +
 	"\tCOMPLETED\x10\x01\x12\n" +
 	"\n" +
 	"\x06FAILED\x10\x02\x12\b\n" +
-	"\x04GONE\x10\x03\"\xc5\f\n" +
+	"\x04GONE\x10\x03\"\xdb\r\n" +
 	"\aCommand\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12E\n" +
 	"\x0econsole_output\x18\x02 \x01(\v2\x1c.mica.agent.v1.ConsoleOutputH\x00R\rconsoleOutput\x12?\n" +
@@ -15203,7 +15477,11 @@ const file_agent_proto_rawDesc = "" +
 	"\x11open_guest_stream\x18\xff\b \x01(\v2\x1e.mica.agent.v1.OpenGuestStreamH\x00R\x0fopenGuestStream\x12F\n" +
 	"\x0euse_repository\x18\xbc\x05 \x01(\v2\x1c.mica.agent.v1.UseRepositoryH\x00R\ruseRepository\x12I\n" +
 	"\x0frepository_call\x18\xbd\x05 \x01(\v2\x1d.mica.agent.v1.RepositoryCallH\x00R\x0erepositoryCall\x127\n" +
-	"\tset_aside\x18\xbe\x05 \x01(\v2\x17.mica.agent.v1.SetAsideH\x00R\bsetAsideB\x06\n" +
+	"\tset_aside\x18\xbe\x05 \x01(\v2\x17.mica.agent.v1.SetAsideH\x00R\bsetAside\x12F\n" +
+	"\x0ecopy_snapshots\x18\x94\n" +
+	" \x01(\v2\x1c.mica.agent.v1.CopySnapshotsH\x00R\rcopySnapshots\x12L\n" +
+	"\x10remove_snapshots\x18\x95\n" +
+	" \x01(\v2\x1e.mica.agent.v1.RemoveSnapshotsH\x00R\x0fremoveSnapshotsB\x06\n" +
 	"\x04kind\"Z\n" +
 	"\tGuestExec\x12\x1f\n" +
 	"\vinstance_id\x18\x01 \x01(\tR\n" +
@@ -15506,7 +15784,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 171)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 174)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -15567,164 +15845,167 @@ var file_agent_proto_goTypes = []any{
 	(*KeyRequest)(nil),                // 56: mica.agent.v1.KeyRequest
 	(*DataKey)(nil),                   // 57: mica.agent.v1.DataKey
 	(*VolumeFrom)(nil),                // 58: mica.agent.v1.VolumeFrom
-	(*Snapshot)(nil),                  // 59: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 60: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 61: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 62: mica.agent.v1.Export
-	(*Upload)(nil),                    // 63: mica.agent.v1.Upload
-	(*Line)(nil),                      // 64: mica.agent.v1.Line
-	(*VPC)(nil),                       // 65: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 66: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 67: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 68: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 69: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 70: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 71: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 72: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 73: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 74: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 75: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 76: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 77: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 78: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 79: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 80: mica.agent.v1.Route
-	(*Members)(nil),                   // 81: mica.agent.v1.Members
-	(*Remote)(nil),                    // 82: mica.agent.v1.Remote
-	(*Group)(nil),                     // 83: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 84: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 85: mica.agent.v1.Rule
-	(*Report)(nil),                    // 86: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 87: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 88: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 89: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 90: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 91: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 92: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 93: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 94: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 95: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 96: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 97: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 98: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 99: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 100: mica.agent.v1.Command
-	(*GuestExec)(nil),                 // 101: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 102: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 103: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 104: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 105: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 106: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 107: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 108: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 109: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 110: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 111: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 112: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 113: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 114: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 115: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 116: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 117: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 118: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 119: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 120: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 121: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 122: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 123: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 124: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 125: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 126: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 127: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 128: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 129: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 130: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 131: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 132: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 133: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 134: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 135: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 136: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 137: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 138: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 139: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 140: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 141: mica.agent.v1.ConnectKeysReply
-	nil,                               // 142: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 143: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 144: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 145: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 146: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 147: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 148: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 149: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 150: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 151: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 152: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 153: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 154: mica.agent.v1.Balancer.Target
-	nil,                               // 155: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 156: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 157: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 158: mica.agent.v1.NodeStatus.Health
-	nil,                               // 159: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 160: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 161: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 162: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 163: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 164: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 165: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 166: mica.agent.v1.HostLoad.Guest
-	nil,                               // 167: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 168: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 169: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 170: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 171: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 172: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 173: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 174: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 175: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 176: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 177: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 178: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*PeerRepository)(nil),            // 59: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 60: mica.agent.v1.CopySnapshots
+	(*RemoveSnapshots)(nil),           // 61: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 62: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 63: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 64: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 65: mica.agent.v1.Export
+	(*Upload)(nil),                    // 66: mica.agent.v1.Upload
+	(*Line)(nil),                      // 67: mica.agent.v1.Line
+	(*VPC)(nil),                       // 68: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 69: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 70: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 71: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 72: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 73: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 74: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 75: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 76: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 77: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 78: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 79: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 80: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 81: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 82: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 83: mica.agent.v1.Route
+	(*Members)(nil),                   // 84: mica.agent.v1.Members
+	(*Remote)(nil),                    // 85: mica.agent.v1.Remote
+	(*Group)(nil),                     // 86: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 87: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 88: mica.agent.v1.Rule
+	(*Report)(nil),                    // 89: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 90: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 91: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 92: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 93: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 94: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 95: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 96: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 97: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 98: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 99: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 100: mica.agent.v1.Step
+	(*VolumeStatus)(nil),              // 101: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 102: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 103: mica.agent.v1.Command
+	(*GuestExec)(nil),                 // 104: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 105: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 106: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 107: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 108: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 109: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 110: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 111: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 112: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 113: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 114: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 115: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 116: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 117: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 118: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 119: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 120: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 121: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 122: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 123: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 124: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 125: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 126: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 127: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 128: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 129: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 130: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 131: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 132: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 133: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 134: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 135: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 136: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 137: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 138: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 139: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 140: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 141: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 142: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 143: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 144: mica.agent.v1.ConnectKeysReply
+	nil,                               // 145: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 146: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 147: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 148: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 149: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 150: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 151: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 152: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 153: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 154: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 155: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 156: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 157: mica.agent.v1.Balancer.Target
+	nil,                               // 158: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 159: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 160: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 161: mica.agent.v1.NodeStatus.Health
+	nil,                               // 162: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 163: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 164: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 165: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 166: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 167: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 168: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 169: mica.agent.v1.HostLoad.Guest
+	nil,                               // 170: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 171: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 172: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 173: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 174: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 175: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 176: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 177: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 178: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 179: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 180: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 181: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	142, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	145, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	19,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
 	23,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	86,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	133, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	89,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	136, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
 	21,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
 	25,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	100, // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	103, // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
 	24,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
 	16,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
 	17,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
 	18,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
 	18,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
 	20,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	143, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	146, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
 	22,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
 	26,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
 	22,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
 	27,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
 	55,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	65,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	83,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	82,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	68,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	86,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	85,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
 	42,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	73,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	71,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	81,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	75,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	74,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	76,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	74,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	84,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	78,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	77,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
 	39,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	84,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	70,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	59,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	64,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	62,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	87,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	73,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	62,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	67,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	65,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
 	33,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
 	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
 	29,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
@@ -15733,7 +16014,7 @@ var file_agent_proto_depIdxs = []int32{
 	36,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
 	37,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
 	35,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	93,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	96,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
 	28,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
 	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
 	31,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
@@ -15749,152 +16030,156 @@ var file_agent_proto_depIdxs = []int32{
 	43,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
 	48,  // 58: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
 	46,  // 59: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	144, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	147, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	152, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	145, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	146, // 64: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	157, // 65: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	159, // 66: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	147, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	150, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	155, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	148, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	149, // 64: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	160, // 65: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	162, // 66: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
 	53,  // 67: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
 	52,  // 68: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	160, // 69: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	163, // 69: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
 	54,  // 70: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
 	58,  // 71: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	58,  // 72: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	63,  // 73: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	60,  // 74: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	79,  // 75: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	72,  // 76: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	66,  // 77: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	68,  // 78: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	49,  // 79: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	78,  // 80: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	69,  // 81: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	79,  // 82: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	67,  // 83: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	67,  // 84: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 85: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	161, // 86: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	164, // 87: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	76,  // 88: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	80,  // 89: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	80,  // 90: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	85,  // 91: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	85,  // 92: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	72,  // 93: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	95,  // 94: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	98,  // 95: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	94,  // 96: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	50,  // 97: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	99,  // 98: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	34,  // 99: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	87,  // 100: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	89,  // 101: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	88,  // 102: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	27,  // 103: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	55,  // 104: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	55,  // 105: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	32,  // 106: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	77,  // 107: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	40,  // 108: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	90,  // 109: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	92,  // 110: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	91,  // 111: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 112: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	97,  // 113: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	96,  // 114: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 115: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 116: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 117: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	61,  // 118: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	121, // 119: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	122, // 120: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	125, // 121: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	126, // 122: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	129, // 123: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	130, // 124: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	120, // 125: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	116, // 126: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	118, // 127: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	119, // 128: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	113, // 129: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	114, // 130: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	115, // 131: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	123, // 132: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	107, // 133: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	124, // 134: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	44,  // 135: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	103, // 136: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	104, // 137: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	105, // 138: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	101, // 139: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	102, // 140: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	108, // 141: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	110, // 142: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	112, // 143: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	101, // 144: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	165, // 145: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	166, // 146: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	167, // 147: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	170, // 148: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	171, // 149: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	172, // 150: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	173, // 151: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	174, // 152: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	175, // 153: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	176, // 154: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	168, // 155: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	168, // 156: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	169, // 157: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	169, // 158: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	128, // 159: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	132, // 160: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	128, // 161: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	135, // 162: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	177, // 163: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	178, // 164: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	148, // 165: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	155, // 166: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	150, // 167: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	151, // 168: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	149, // 169: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	149, // 170: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	156, // 171: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	153, // 172: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	154, // 173: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	158, // 174: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	162, // 175: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	163, // 176: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	163, // 177: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	76,  // 178: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	14,  // 179: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	134, // 180: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	138, // 181: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	134, // 182: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	136, // 183: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	56,  // 184: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	140, // 185: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 186: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 187: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	12,  // 188: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	12,  // 189: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	15,  // 190: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	134, // 191: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	139, // 192: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	134, // 193: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	137, // 194: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	57,  // 195: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	141, // 196: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 197: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	13,  // 198: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	12,  // 199: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	13,  // 200: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	190, // [190:201] is the sub-list for method output_type
-	179, // [179:190] is the sub-list for method input_type
-	179, // [179:179] is the sub-list for extension type_name
-	179, // [179:179] is the sub-list for extension extendee
-	0,   // [0:179] is the sub-list for field type_name
+	59,  // 72: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	58,  // 73: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	59,  // 74: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	66,  // 75: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	63,  // 76: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	82,  // 77: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	75,  // 78: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	69,  // 79: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	71,  // 80: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	49,  // 81: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	81,  // 82: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	72,  // 83: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	82,  // 84: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	70,  // 85: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	70,  // 86: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 87: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	164, // 88: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	167, // 89: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	79,  // 90: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	83,  // 91: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	83,  // 92: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	88,  // 93: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	88,  // 94: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	75,  // 95: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	98,  // 96: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	101, // 97: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	97,  // 98: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	50,  // 99: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	102, // 100: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	34,  // 101: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	90,  // 102: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	92,  // 103: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	91,  // 104: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	27,  // 105: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	55,  // 106: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	55,  // 107: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	32,  // 108: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	80,  // 109: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	40,  // 110: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	93,  // 111: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	95,  // 112: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	94,  // 113: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 114: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	100, // 115: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	99,  // 116: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 117: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 118: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 119: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	64,  // 120: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	124, // 121: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	125, // 122: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	128, // 123: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	129, // 124: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	132, // 125: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	133, // 126: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	123, // 127: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	119, // 128: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	121, // 129: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	122, // 130: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	116, // 131: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	117, // 132: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	118, // 133: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	126, // 134: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	110, // 135: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	127, // 136: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	44,  // 137: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	106, // 138: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	107, // 139: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	108, // 140: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	104, // 141: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	105, // 142: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	111, // 143: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	113, // 144: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	115, // 145: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	60,  // 146: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	61,  // 147: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	104, // 148: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	168, // 149: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	169, // 150: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	170, // 151: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	173, // 152: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	174, // 153: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	175, // 154: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	176, // 155: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	177, // 156: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	178, // 157: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	179, // 158: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	171, // 159: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	171, // 160: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	172, // 161: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	172, // 162: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	131, // 163: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	135, // 164: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	131, // 165: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	138, // 166: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	180, // 167: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	181, // 168: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	151, // 169: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	158, // 170: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	153, // 171: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	154, // 172: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	152, // 173: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	152, // 174: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	159, // 175: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	156, // 176: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	157, // 177: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	161, // 178: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	165, // 179: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	166, // 180: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	166, // 181: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	79,  // 182: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	14,  // 183: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	137, // 184: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	141, // 185: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	137, // 186: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	139, // 187: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	56,  // 188: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	143, // 189: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 190: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 191: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	12,  // 192: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	12,  // 193: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	15,  // 194: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	137, // 195: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	142, // 196: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	137, // 197: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	140, // 198: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	57,  // 199: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	144, // 200: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 201: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	13,  // 202: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	12,  // 203: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	13,  // 204: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	194, // [194:205] is the sub-list for method output_type
+	183, // [183:194] is the sub-list for method input_type
+	183, // [183:183] is the sub-list for extension type_name
+	183, // [183:183] is the sub-list for extension extendee
+	0,   // [0:183] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -15936,7 +16221,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[92].OneofWrappers = []any{
+	file_agent_proto_msgTypes[95].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -15962,8 +16247,10 @@ func file_agent_proto_init() {
 		(*Command_UseRepository)(nil),
 		(*Command_RepositoryCall)(nil),
 		(*Command_SetAside)(nil),
+		(*Command_CopySnapshots)(nil),
+		(*Command_RemoveSnapshots)(nil),
 	}
-	file_agent_proto_msgTypes[102].OneofWrappers = []any{
+	file_agent_proto_msgTypes[105].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -15983,7 +16270,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   171,
+			NumMessages:   174,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -132,10 +133,13 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 	iops, throughput := v.Bounds()
 	out := &agentpb.Volume{
 		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
-		Exists: a.exists(v), Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
+		Exists: copies.Written(a.r, v), Missing: v.Missing, Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
 	}
 	if from := store.Hosts.Get(a.r, v.From); from != nil {
-		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves}
+		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves, Files: slices.Contains(from.Features, model.FeaturePeerStorage)}
+	}
+	if len(v.Ancestors) > 0 {
+		out.Replaces = v.Ancestors[0]
 	}
 	a.origin(v, out)
 	a.cd(v, out)
@@ -152,7 +156,22 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
 		out.SnapshotKey = plainKey(s)
 		out.SnapshotVariables = v.Attachment != "" && s.Account == v.Account && a.uefiRootOf(v) // a root from a launch has no attachment
+		out.SnapshotAt = a.peerWith(v, s)
 	}
+}
+
+// peerWith says from which host this host reads a volume's snapshot, or nil if it reads its own repository.
+func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
+	if !v.Loading && v.Made { // a root volume reads its UEFI variables until its first guest runs
+		return nil
+	}
+	if h := store.Hosts.Get(a.r, a.host); h == nil || h.Repository == s.Repository {
+		return nil
+	}
+	if peer := lifecycle.PeerWith(a.r, s); peer != nil {
+		return &agentpb.PeerRepository{Host: peer.ID, Address: peer.Migration, Id: s.Repository}
+	}
+	return nil
 }
 
 // elsewhere is what a host has of a volume that is another's: the file that is copied there, or one
@@ -168,20 +187,6 @@ func (a *assigner) elsewhere(v *model.Volume) {
 		out.Deleted = true
 	}
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
-}
-
-// exists says whether a boot that ran before this one has had the volume. To say so of the root of
-// the first boot too, once it has, would be one more update for each launch.
-func (a *assigner) exists(v *model.Volume) bool {
-	if v.Made || v.Attachment != "" {
-		return v.Made
-	}
-	i := store.Instances.Get(a.r, v.Instance)
-	if v.State == model.VolumeCreating || i == nil || i.Epoch <= 1 {
-		return false
-	}
-	b := lifecycle.Boot(a.r, i)
-	return b == nil || !b.First
 }
 
 // want says what the host is to do with a boot. One of an older epoch is to go, and one

@@ -264,10 +264,13 @@ func TestSession(t *testing.T) {
 	}
 	report(1, model.PhaseRunning)
 	testkit.Wait(t, 5*time.Second, "running", func() bool { return state() == "running" })
+	if u := recv(t, stream).GetUpdate(); len(u.GetPut()) != 1 || !u.Put[0].GetVolume().GetExists() {
+		t.Fatalf("the host must learn that the root volume was written: %v", u)
+	}
 	report(0, model.PhaseEnded) // of no boot that is known
 	update(t, db, func(tx *store.Tx) error { return lifecycle.Stop(tx, store.Instances.Get(tx, instance), false) })
 	next := recv(t, stream).GetUpdate()
-	if next.GetComplete() || next.Seq != 3 || len(next.Put) != 1 || next.Put[0].GetBoot().GetWant() != agentpb.Boot_WANT_ENDED {
+	if next.GetComplete() || next.Seq != 4 || len(next.Put) != 1 || next.Put[0].GetBoot().GetWant() != agentpb.Boot_WANT_ENDED {
 		t.Fatalf("next update: %v", next)
 	}
 	if state() != "stopping" {

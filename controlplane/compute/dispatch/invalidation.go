@@ -94,7 +94,8 @@ func matters(x store.Write) bool {
 			h.LANs, h.Encryption = model.HostLANs{}, model.HostEncryption{Keys: h.Encryption.Keys}
 			h.Edge = model.HostEdge{IPv6: h.Edge.IPv6} // the AAAA records of aliases follow the mode and the LAN's prefix
 			h.Edge.IPv6.Problem = ""
-			h.Machine, h.Failing, h.Repository, h.RepositoryPlace = "", model.Failing{}, "", ""
+			h.Machine, h.Failing, h.RepositoryPlace, h.LastRepository = "", model.Failing{}, "", ""
+			h.Retiring, h.RetireProblem = false, ""
 		})
 	}
 	if was, is, ok := store.VPCs.In(x); ok {

@@ -60,6 +60,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 		out = append(out, func(tx *store.Tx) error {
 			return lifecycle.ReportVolume(tx, host, lifecycle.VolumeReport{
 				ID: v.Id, State: volumeStates[v.State], Message: v.Message, SizeGiB: int(v.SizeGib), Arrived: v.Arrived, Impaired: v.Impaired, Loading: v.Loading, Loaded: int(v.Loaded),
+				Missing: v.Missing,
 			})
 		})
 	}

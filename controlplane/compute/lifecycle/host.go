@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -22,7 +24,7 @@ func Cordon(tx *store.Tx, id string, on bool) error {
 	next := *h
 	next.Cordoned, next.Draining = on, on && h.Draining
 	if !on {
-		next.Failing = model.Failing{}
+		next.Failing, next.Retiring, next.RetireProblem = model.Failing{}, false, ""
 	}
 	return store.Hosts.Put(tx, &next)
 }
@@ -78,10 +80,31 @@ func live(r store.Reader, host string) []*model.Boot {
 }
 
 // Remove takes a host out of the cluster for good: it cannot register again. It refuses
-// as long as anything is there that would be lost: guests, instances' volumes, a
+// as long as anything is there that would be lost: guests, volumes, snapshots, a
 // Dedicated Host, reserved capacity. The host must be cordoned, so that nothing new
 // comes while it is emptied.
-func Remove(tx *store.Tx, id string) error {
+func Remove(tx *store.Tx, id string) error { return removeHost(tx, id, false) }
+
+// RemoveLost removes a host that is down and will not come back. Its volumes return to their snapshots, and what has no other
+// copy is given up. It returns what it did.
+func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item, error) {
+	if err := mayGiveUp(tx, id); err != nil {
+		return nil, err
+	}
+	items := copies.Without(tx, copies.Machine{Host: id})
+	if err := Cordon(tx, id, true); err != nil {
+		return nil, err
+	}
+	if err := Revive(tx, id, items, policy); err != nil {
+		return nil, err
+	}
+	if err := GiveUp(tx, id); err != nil {
+		return nil, err
+	}
+	return items, removeHost(tx, id, true)
+}
+
+func removeHost(tx *store.Tx, id string, lost bool) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
 		return nil
@@ -90,29 +113,30 @@ func Remove(tx *store.Tx, id string) error {
 		return apierr.New("DependencyViolation", "host %s cannot be removed: %s", id, fmt.Sprintf(format, args...))
 	}
 	u := usage(tx, id)
-	volumes := slices.Collect(store.Volumes.By(tx, "host", id))
-	leftovers := slices.Clone(volumes)
-	left := func(v *model.Volume) bool { return v.Host != id && v.From != id }
-	volumes, leftovers = slices.DeleteFunc(volumes, left), slices.DeleteFunc(leftovers, func(v *model.Volume) bool { return !left(v) })
-	switch boots := live(tx, id); {
+	var volumes, leftovers []*model.Volume
+	for v := range store.Volumes.By(tx, "host", id) {
+		if v.Host == id || v.From == id {
+			volumes = append(volumes, v)
+		} else {
+			leftovers = append(leftovers, v)
+		}
+	}
+	const advice = "run `mica host retire` to move them to other hosts, or use --lost if the host will not come back"
+	switch boots, only := live(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
 	case !h.Cordoned:
-		return held("it still accepts new instances; run `mica host drain` first")
+		return held("it still accepts new instances; run `mica host retire` first")
 	case len(boots) > 0:
-		return held("it still has %d guests, such as %s; run `mica host drain` to migrate or stop them", len(boots), boots[0].Instance)
+		return held("it still has %d guests, such as %s; run `mica host retire` to migrate or stop them", len(boots), boots[0].Instance)
 	case len(volumes) > 0 && volumes[0].Instance != "":
-		return held("it has %d volumes, such as %s of instance %s; terminate the instances, or use --lost if the host will not come back",
-			len(volumes), volumes[0].ID, volumes[0].Instance)
+		return held("it has %d volumes, such as %s of instance %s; %s", len(volumes), volumes[0].ID, volumes[0].Instance, advice)
 	case len(volumes) > 0:
-		return held("it has %d volumes, such as %s (%s) of account %s; delete the volumes, or use --lost if the host will not come back",
-			len(volumes), volumes[0].ID, volumes[0].State, volumes[0].Account)
+		return held("it has %d volumes, such as %s (%s) of account %s; %s", len(volumes), volumes[0].ID, volumes[0].State, volumes[0].Account, advice)
+	case len(only) > 0 && !lost:
+		return held("its repository has the only copy of snapshots, such as %s of account %s; %s", only[0].ID, only[0].Account, advice)
 	case u.Allocation != "":
 		return held("it is the Dedicated Host %s of account %s", u.Allocation, u.AllocatedTo)
 	case u.Reserved > 0:
 		return held("it holds %d capacity reservation slots, and no other host has capacity for them yet", u.Reserved)
-	}
-	if s := onlyThere(tx, h); s != nil && h.Up {
-		return held("no other host can access its repository, which holds snapshots such as %s of account %s; "+
-			"delete the snapshots, or start another host with the same --snapshots", s.ID, s.Account)
 	}
 	if err := loseSnapshots(tx, id); err != nil {
 		return err
@@ -128,7 +152,7 @@ func Remove(tx *store.Tx, id string) error {
 	if err := store.RemovedHosts.Put(tx, &model.RemovedHost{ID: id, Name: h.Name, Removed: tx.Now()}); err != nil {
 		return err
 	}
-	return store.Hosts.Delete(tx, id)
+	return errorsOf(store.Hosts.Delete(tx, id), markUnreachable(tx))
 }
 
 // Lost is the reason for the end of an instance whose host was given up.
@@ -140,27 +164,17 @@ func lostReason(host string) model.Reason {
 // instances are terminated, its volumes deleted, its Dedicated Host released. What has
 // storage that other hosts have too is for Recover, and is left alone.
 func GiveUp(tx *store.Tx, id string) error {
-	h := store.Hosts.Get(tx, id)
-	switch {
-	case h == nil:
-		return nil
-	case h.Up:
-		return apierr.New("IncorrectState", "host %s is up: only one that is down can be removed as lost", id)
-	case h.Storage != "":
-		return apierr.New("IncorrectState",
-			"host %s uses the shared storage %s, so its instances can be recovered; start or terminate them first", id, h.Storage)
+	if err := mayGiveUp(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
+		return err
 	}
 	if err := Cordon(tx, id, true); err != nil {
 		return err
 	}
-	volumes := slices.Collect(store.Volumes.By(tx, "host", id))
-	for _, v := range volumes {
-		if err := giveUp(tx, v); err != nil {
-			return err
-		}
+	if err := loseVolumes(tx, id, slices.Collect(store.Volumes.By(tx, "host", id))); err != nil {
+		return err
 	}
-	for _, v := range volumes {
-		if err := loseVolume(tx, v.ID, id); err != nil {
+	for _, b := range live(tx, id) { // their root volumes are on other hosts
+		if err := abandonBoot(tx, b); err != nil {
 			return err
 		}
 	}
@@ -183,17 +197,51 @@ func GiveUp(tx *store.Tx, id string) error {
 	return nil
 }
 
-// giveUp lets go of an instance whose root volume's host is lost.
-func giveUp(tx *store.Tx, v *model.Volume) error {
-	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID {
+func mayGiveUp(r store.Reader, id string) error {
+	switch h := store.Hosts.Get(r, id); {
+	case h == nil:
+		return nil
+	case h.Up:
+		return apierr.New("IncorrectState", "host %s is up: only one that is down can be removed as lost", id)
+	case h.Storage != "":
+		return apierr.New("IncorrectState",
+			"host %s uses the shared storage %s, so its instances can be recovered; start or terminate them first", id, h.Storage)
+	}
+	return nil
+}
+
+// abandonBoot ends a boot on a lost host as a failed start or migration.
+func abandonBoot(tx *store.Tx, b *model.Boot) error {
+	why := model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost", b.Host))
+	return ReportBoot(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
+}
+
+// loseVolumes notes that a host has nothing of some volumes any more.
+func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
+	for _, v := range volumes {
+		if err := giveUp(tx, v, host); err != nil {
+			return err
+		}
+	}
+	for _, v := range volumes {
+		if err := loseVolume(tx, v.ID, host); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// giveUp terminates an instance whose root volume is lost with a host.
+func giveUp(tx *store.Tx, v *model.Volume, host string) error {
+	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && v.Holder() == host {
 		if i.Terminated.IsZero() { // first: else it would be started again
-			if err := stopFor(tx, i, model.WantTerminated, lostReason(v.Host)); err != nil {
+			if err := stopFor(tx, i, model.WantTerminated, lostReason(host)); err != nil {
 				return err
 			}
 			i = store.Instances.Get(tx, i.ID)
 		}
-		if b := Boot(tx, i); b != nil && b.Phase < model.PhaseReleased {
-			end := BootReport{Instance: i.ID, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndCrashed, Reason: lostReason(v.Host)}
+		if b := Boot(tx, i); b != nil && b.Phase < model.PhaseReleased && b.Host == host {
+			end := BootReport{Instance: i.ID, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndCrashed, Reason: lostReason(host)}
 			return ReportBoot(tx, b.Host, end)
 		}
 	}
@@ -216,9 +264,13 @@ func loseVolume(tx *store.Tx, id, host string) error {
 		return store.Volumes.Put(tx, &next)
 	case v.From == host:
 		next.Leftovers = append(slices.Clone(v.Leftovers), v.Host)
+	case copies.Replaceable(tx, v):
+		next.Host = ""
+		return store.Volumes.Put(tx, &next)
 	}
 	lost := freeVolume(tx, &next)
 	lost.State, lost.Host, lost.From, lost.Made = model.VolumeError, "", "", false
+	lost.Missing, lost.Loading = false, false
 	lost.Fault, lost.Restore = "the volume's host was lost, together with the data written there", ""
 	return store.Volumes.Put(tx, lost)
 }

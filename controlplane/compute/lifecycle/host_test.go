@@ -27,7 +27,7 @@ func TestDrain(t *testing.T) {
 	w.launch("off", nil)
 	w.reported("i", 1, model.PhaseRunning, "")
 	w.stop("off", true)
-	w.refusesRemoval("drain")
+	w.refusesRemoval("host retire")
 	w.update(func(tx *store.Tx) error { return Cordon(tx, "host-1", true) })
 	if h := w.host(); !h.Cordoned || h.Draining {
 		t.Fatalf("%+v", h)

@@ -42,6 +42,9 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 		next.Edge = r.Edge
 	}
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
+	if tx.Knows(13) {
+		next.LastRepository = cmp.Or(next.Repository, h.Repository, h.LastRepository)
+	}
 	if r.Processor.Features != "" && tx.Knows(10) {
 		next.Processor = r.Processor
 	}
@@ -54,7 +57,16 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	if reflect.DeepEqual(next, *h) {
 		return nil
 	}
-	return store.Hosts.Put(tx, &next)
+	if err := store.Hosts.Put(tx, &next); err != nil {
+		return err
+	}
+
+	// A host that moves to the backups' repository has copied its snapshots, and RepositoryMoved is about to say so.
+	plan := store.BackupPlans.Get(tx, model.BackupPlanID)
+	if !tx.Knows(13) || next.Repository == "" || next.Repository == h.Repository || plan != nil && plan.Repository == next.Repository {
+		return nil
+	}
+	return markUnreachable(tx)
 }
 
 // A guest keeps the machine type that it was started with, and can move only to hosts whose

@@ -113,6 +113,10 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	if ended && next.Cause == model.EndNone {
 		next.Cause = causeUnsaid(i, b)
 	}
+	if ended && next.Cause == model.EndFailed && b.Phase >= model.PhaseRunning {
+		// The host has lost its record, and takes the boot for a new one. A failed launch would be terminated.
+		next.Cause = model.EndCrashed
+	}
 	if ended && next.Cause == model.EndAsked && i.Effective() == model.WantRunning && ReplacingRoot(tx, i.ID) == nil {
 		if i, err = endedBefore(tx, i, st.DiskDeleted); err != nil {
 			return err

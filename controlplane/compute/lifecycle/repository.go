@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -20,7 +21,9 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 	}
 	if h.Repository != to {
 		next := *h
-		next.Repository = to
+		if next.Repository = to; tx.Knows(13) {
+			next.LastRepository = to
+		}
 		if err := store.Hosts.Put(tx, &next); err != nil {
 			return err
 		}
@@ -61,4 +64,66 @@ func AdoptDeleted(tx *store.Tx, repository string) error {
 		}
 	}
 	return nil
+}
+
+// markUnreachable marks the snapshots whose repository no longer exists, and unmarks those whose repository has returned.
+func markUnreachable(tx *store.Tx) error {
+	exists := copies.Repositories(tx, "")
+	for _, s := range slices.Collect(store.Snapshots.List(tx)) {
+		next := *s
+		switch {
+		case exists[s.Repository] && strings.HasPrefix(s.Damage, leftBehind+noHostHasIt):
+			next.Damage = ""
+		case !exists[s.Repository] && s.Usable():
+			next.Damage = leftBehind + noHostHasIt
+		default:
+			continue
+		}
+		if err := store.Snapshots.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+const noHostHasIt = "no host has it any more"
+
+// sharesStorage reports whether a host exchanges volumes and snapshots with other hosts.
+func sharesStorage(h *model.Host) bool {
+	return h != nil && h.Migration != "" && slices.Contains(h.Features, model.FeaturePeerStorage)
+}
+
+// PeerWith returns a host that serves a snapshot's repository to other hosts, or nil. It may be down.
+func PeerWith(r store.Reader, s *model.Snapshot) *model.Host {
+	serves := func(h *model.Host) bool { return sharesStorage(h) && h.Repository == s.Repository }
+	if h := store.Hosts.Get(r, s.Host); serves(h) {
+		return h
+	}
+	for h := range store.Hosts.List(r) {
+		if serves(h) {
+			return h
+		}
+	}
+	return nil
+}
+
+// CanRead reports whether a host can create a volume from a snapshot now, from its own repository or from another host's.
+func CanRead(r store.Reader, s *model.Snapshot, h *model.Host) bool {
+	if h == nil || h.Repository == s.Repository {
+		return h != nil
+	}
+	if !sharesStorage(h) {
+		return false
+	}
+	peer := PeerWith(r, s)
+	return peer != nil && peer.Up
+}
+
+// fetchesFromPeer reports whether a volume's host has to read all of its snapshot from another host.
+func fetchesFromPeer(r store.Reader, v *model.Volume) bool {
+	if !v.Loading {
+		return false
+	}
+	s, h := store.Snapshots.Get(r, v.SnapshotID), store.Hosts.Get(r, v.Host)
+	return s != nil && h != nil && h.Repository != s.Repository
 }

@@ -21,6 +21,8 @@ const (
 	steady = 10 * time.Minute
 	// crashesInRow is how often a guest that is not steady is started again.
 	crashesInRow = 10
+	// startsWithoutFile is how often a start is tried while a local disk lacks a volume's file, in case the disk is mounted late.
+	startsWithoutFile = 3
 	// firstPause is between the first crash and the next start; it doubles up to longestPause.
 	firstPause   = 5 * time.Second
 	longestPause = 10 * time.Minute
@@ -59,8 +61,15 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	if next.Count = before.Restart.Count + 1; before.Phase == model.PhaseRunning && now.Sub(before.LastChange) >= steady {
 		next.Count = 1
 	}
+	if h := store.Hosts.Get(tx, b.Host); next.Count > startsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {
+		return next, false
+	}
 	next.After = now.Add(min(firstPause<<(next.Count-1), longestPause))
 	return next, next.Count <= crashesInRow && tx.Knows(2) // who cannot count does not begin
+}
+
+func lacksFile(r store.Reader, instance string) bool {
+	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Missing })
 }
 
 // restart begins an instance's next boot where the last one ended. It takes over what that one
@@ -75,6 +84,10 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	b := newBoot(tx, &next, next.Epoch, Size{old.VCPUs, old.MemoryMiB, old.Network}, assignment)
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	b.Pinning = pinAgain(tx, &next, old)
+	if old.Cause == model.EndFailed || lacksFile(tx, id) {
+		// The instance is listed as running while it waits for the next attempt, so its status check must say why it does not.
+		b.Impaired, b.ImpairedSince = old.Reason.Message, tx.Now()
+	}
 	if r.Count > 1 {
 		b.Placement += fmt.Sprintf(", %d times in a row (%d at most)", r.Count, crashesInRow)
 	}

@@ -18,8 +18,12 @@ import (
 // awaitsHost is the StateTransitionReason of an instance that AwaitsHost.
 const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
 
-// Usable refuses a volume whose restore has not yet removed its earlier content.
+// Usable refuses a volume whose file is missing, or whose restore has not yet removed its earlier content.
 func Usable(v *model.Volume) error {
+	if v != nil && v.Missing {
+		return apierr.New("IncorrectState", "The file of the volume '%s' was not found on its host. The operator must mount the host's storage, "+
+			"or run `mica host restore %s` if it is gone.", v.ID, v.Host)
+	}
 	if v != nil && v.Restore.Blocks() {
 		return apierr.New("IncorrectState", "The volume '%s' is being restored from a backup. Try again later.", v.ID)
 	}
@@ -76,6 +80,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	}
 	lost := *store.Volumes.Get(tx, v.ID)
 	lost.State, lost.Fault = model.VolumeError, clip(why)
+	lost.Missing = false
 	lost.Host, lost.From, lost.Leftovers, lost.Made, lost.Loading, lost.Restore = "", "", nil, false, false, ""
 	return store.Volumes.Put(tx, &lost)
 }
@@ -115,7 +120,7 @@ func AwaitsHost(r store.Reader, i *model.Instance) bool {
 func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	s := store.Snapshots.Get(r, v.SnapshotID)
 	for h := range store.Hosts.By(r, "zone", store.Key(v.Region, v.Zone)) {
-		if s != nil && h.Up && h.Repository == s.Repository && slices.Contains(h.Features, model.FeatureBackups) {
+		if s != nil && h.Up && CanRead(r, s, h) && slices.Contains(h.Features, model.FeatureBackups) {
 			hosts = append(hosts, h)
 		}
 	}
@@ -184,4 +189,22 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 		}
 	}
 	return reviveVolume(tx, v, s, model.RestoreClearing, v.Hosts())
+}
+
+// Prefetch has a host read all of a new volume from its snapshot, with its UEFI variables and TPM state, and returns that host.
+// The volume is to hold the disk of old, which may be nil. If the preferred host is empty, Prefetch chooses one.
+func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
+	v := *store.Volumes.Get(tx, id)
+	Succeed(tx, &v, old)
+	if v.Host = preferred; !v.Loading { // it begins as an imported image
+		return preferred, store.Volumes.Put(tx, &v)
+	}
+
+	if err := FetchRestored(tx, &v); err != nil {
+		return "", err
+	}
+	if host = store.Volumes.Get(tx, id).Host; host == "" {
+		return "", apierr.New("InsufficientVolumeCapacity", "No host in %s can read the snapshot %s now.", v.Zone, v.SnapshotID)
+	}
+	return host, nil
 }

@@ -1,9 +1,10 @@
 package lifecycle
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -11,81 +12,80 @@ import (
 	"github.com/micacloud/mica/internal/ids"
 )
 
-// Revived is what came back of a lost host.
-type Revived struct {
-	Volumes   map[string]string // the snapshot that each volume is now as
-	Instances []string
-}
+// Revive returns the volumes among the items to their snapshots, and starts the instances that ran. The items are from package
+// copies, for a host that has lost their files. Those without a snapshot are for GiveUp or RestoreMissing.
+func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Policy) error {
+	lacks := map[string]string{} // by instance, a volume that does not come back
+	for _, item := range items {
+		if item.Lost() {
+			lacks[item.Instance] = item.ID
+		}
+	}
 
-// Revive brings back what was on a host that is down and will not return, as far as other hosts reach snapshots of it:
-// each volume is as of its last one, and instances that ran are started elsewhere. The rest is for GiveUp.
-func Revive(tx *store.Tx, id string, policy scheduler.Policy) (Revived, error) {
-	out := Revived{Volumes: map[string]string{}}
-	h := store.Hosts.Get(tx, id)
-	switch {
-	case h == nil || h.Storage != "":
-		return out, nil // GiveUp says what is the matter
-	case h.Up:
-		return out, apierr.New("IncorrectState", "host %s is up: only one that is down can be removed as lost", id)
+	items = slices.DeleteFunc(slices.Clone(items), copies.Item.Lost)
+	for _, item := range items { // an instance comes before its volumes
+		var err error
+		switch item.Kind {
+		case copies.Instance:
+			err = endWithoutDisk(tx, store.Instances.Get(tx, item.ID), host)
+		case copies.Volume:
+			v := store.Volumes.Get(tx, item.ID)
+			others := slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
+			step := model.RestoreLoading
+			if len(others) > 0 { // an old or partial copy must not be taken for the restored volume
+				step = model.RestoreClearing
+			}
+			err = reviveVolume(tx, v, store.Snapshots.Get(tx, item.Snapshot), step, others)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	if err := Cordon(tx, id, true); err != nil {
-		return out, err
-	}
-	var roots []*model.Instance
-	for _, v := range volumesOn(tx, id) {
-		last := lastElsewhere(tx, v, id)
-		if last == nil {
+
+	for _, item := range items {
+		if item.Kind != copies.Instance {
 			continue
 		}
-		out.Volumes[v.ID] = last.ID
-		if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && i.Terminated.IsZero() {
-			roots = append(roots, i)
+		if err := startAnew(tx, item.ID, host, lacks[item.ID], policy); err != nil {
+			return err
 		}
 	}
-	for _, i := range roots { // before their volumes: what the guest had is let go of
-		if err := endThere(tx, i, id); err != nil {
-			return out, err
-		}
-	}
-	for v, s := range out.Volumes {
-		if err := reviveVolume(tx, store.Volumes.Get(tx, v), store.Snapshots.Get(tx, s), model.RestoreLoading, nil); err != nil {
-			return out, err
-		}
-	}
-	for _, i := range roots {
-		out.Instances = append(out.Instances, i.ID)
-		if err := startAnew(tx, i.ID, id, policy); err != nil {
-			return out, err
-		}
-	}
-	return out, nil
+	return nil
 }
 
-// volumesOn returns the volumes whose file is on a host, and nowhere else.
-func volumesOn(r store.Reader, host string) (out []*model.Volume) {
-	for v := range store.Volumes.By(r, "host", host) {
-		if v.Host == host && v.From == "" && v.State != model.VolumeDeleting {
-			out = append(out, v)
+// endWithoutDisk ends an instance's boot on a host that has lost its root volume. The saved memory was beside that volume.
+func endWithoutDisk(tx *store.Tx, i *model.Instance, host string) error {
+	if i.Memory != "" {
+		next := *i
+		dropMemory(&next, "The saved memory was lost with its host")
+		if err := store.Instances.Put(tx, &next); err != nil {
+			return err
 		}
 	}
-	return out
+	return endThere(tx, i, host)
 }
 
-// lastElsewhere returns a volume's newest snapshot that a host besides one reaches, or nil. A backup's snapshot that is
-// not read back yet is the last choice, because the instance's other volumes may lack that moment.
-func lastElsewhere(r store.Reader, v *model.Volume, host string) *model.Snapshot {
-	var last, unfinished *model.Snapshot
-	for s := range store.Snapshots.By(r, "volume", v.ID) {
-		if !s.Usable() || reaches(r, s.Repository, host) == "" {
-			continue
-		}
-		if b := store.Backups.Get(r, s.Backup); b != nil && b.Open() && s.Verified.IsZero() {
-			unfinished = s
-		} else if last == nil || s.Created.After(last.Created) {
-			last = s
+// RestoreMissing gives up the files that a host does not find, as after a reinstallation. Volumes return to their snapshots.
+// Those without a snapshot are lost, and their instances are terminated. It returns what it did.
+func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copies.Item, error) {
+	items := copies.Missing(tx, host)
+	for _, item := range items {
+		if i := store.Instances.Get(tx, item.Instance); i != nil && inGuest(tx, i.ID) && Boot(tx, i).Phase >= model.PhaseRunning {
+			return nil, apierr.New("IncorrectState", "the guest of %s still runs, and has the only copy of %s open; "+
+				"copy its data and stop the instance first", i.ID, item.ID)
 		}
 	}
-	return cmp.Or(last, unfinished)
+	if err := Revive(tx, host, items, policy); err != nil {
+		return nil, err
+	}
+
+	var lost []*model.Volume
+	for _, item := range items {
+		if item.Kind == copies.Volume && item.Lost() {
+			lost = append(lost, store.Volumes.Get(tx, item.ID))
+		}
+	}
+	return items, loseVolumes(tx, host, lost)
 }
 
 // reviveVolume makes a volume one that begins as a snapshot, and has no file yet. Leftovers are the hosts that must
@@ -93,6 +93,7 @@ func lastElsewhere(r store.Reader, v *model.Volume, host string) *model.Snapshot
 func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.VolumeRestore, leftovers []string) error {
 	next := *v
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
+	next.Missing, next.Filled, next.Ancestors = false, tx.Now(), copies.Ancestors(tx, v)
 	changeDone(&next, tx.Now())
 	next.SnapshotID, next.ImageDigest, next.SizeGiB = s.ID, "", max(v.SizeGiB, s.SizeGiB)
 	next.Fault, next.State, next.Loading, next.Loaded = "", model.VolumeAvailable, loads(tx, &next), 0
@@ -119,21 +120,32 @@ func endThere(tx *store.Tx, i *model.Instance, host string) error {
 	return errorsOf(releaseCapacity(tx, i, b), guestGone(tx, i.ID, true), dropComing(tx, b, "host "+host+" was lost"))
 }
 
-// startAnew starts an instance that was to run on another host, or leaves it stopped where there is no room.
-func startAnew(tx *store.Tx, id, host string, policy scheduler.Policy) error {
+// startAnew starts a restored instance that was to run. It stays stopped if there is no room, or if it lacks a lost volume:
+// its programs might otherwise begin again with empty data.
+func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Policy) error {
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)
-	if old == nil || i.Effective() != model.WantRunning {
+	if old == nil || i.Effective() != model.WantRunning || old.Phase < model.PhaseEnded { // it may be starting on another host
 		return nil
 	}
-	place, why := scheduler.Place(View(tx, i.Region, policy), requestOf(tx, i, old))
-	next := *i
-	if len(place.Assignments) == 0 {
-		next.Desired, next.DesiredAt, next.Reason = model.WantStopped, tx.Now(), model.ReasonFor("Server.InsufficientInstanceCapacity", fmt.Sprintf("host %s was lost, and %s", host, why))
-		next.Transition = next.Reason.Code
-		return store.Instances.Put(tx, &next)
+	request, choices := requestOf(tx, i, old), HostsToStart(tx, i)
+	request.Hosts = choices[len(choices)-1]
+	if slices.ContainsFunc(volumesOf(tx, id), func(v *model.Volume) bool { return v.Restore.Blocks() }) {
+		request.Hosts = []string{}
 	}
-	return startRevived(tx, i, old, place.Assignments[0])
+	place, why := scheduler.Place(View(tx, i.Region, policy), request)
+
+	next := *i
+	switch {
+	case lostVolume != "":
+		next.Reason = model.ReasonFor("Server.HostLost", fmt.Sprintf("its volume %s was lost with host %s; you can start it without that volume", lostVolume, host))
+	case len(place.Assignments) == 0:
+		next.Reason = model.ReasonFor("Server.InsufficientInstanceCapacity", fmt.Sprintf("host %s was lost, and %s", host, why))
+	default:
+		return startRevived(tx, i, old, place.Assignments[0])
+	}
+	next.Desired, next.DesiredAt, next.Transition = model.WantStopped, tx.Now(), next.Reason.Code
+	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next))
 }
 
 // startRevived gives an instance whose host was lost its next boot.

@@ -31,7 +31,7 @@ func TestRevive(t *testing.T) {
 		model.Snapshot{ID: "failed", Volume: "vol-ran", State: model.SnapshotError, Repository: "repo-1", Created: now.Add(2)},
 		model.Snapshot{ID: "damaged", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now.Add(3), Damage: "a block is gone"},
 		model.Snapshot{ID: "unfinished", Volume: "vol-ran", State: model.SnapshotCompleted, Repository: "repo-1", Created: now.Add(4), Backup: "backup-1"},
-		model.Snapshot{ID: "off", Volume: "vol-off", State: model.SnapshotCompleted, Repository: "repo-1"},
+		model.Snapshot{ID: "off", Volume: "vol-off", State: model.SnapshotCompleted, Repository: "repo-1", Created: now},
 		model.Snapshot{ID: "there", Volume: "vol-gone", State: model.SnapshotCompleted, Repository: "repo-of-host-1"},
 	)
 	w.update(func(tx *store.Tx) error {
@@ -39,13 +39,8 @@ func TestRevive(t *testing.T) {
 	})
 	w.hostUp("host-1", false)
 	w.update(func(tx *store.Tx) error {
-		if _, err := Revive(tx, "host-1", scheduler.Policy{}); err != nil {
-			return err
-		}
-		if err := GiveUp(tx, "host-1"); err != nil {
-			return err
-		}
-		return Remove(tx, "host-1")
+		_, err := RemoveLost(tx, "host-1", scheduler.Policy{})
+		return err
 	})
 	w.wantState("ran", "running") // as instances show that are started again
 	w.wantState("off", "stopped")

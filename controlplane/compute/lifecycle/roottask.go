@@ -1,6 +1,9 @@
 package lifecycle
 
 import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
@@ -13,8 +16,54 @@ import (
 // and who asks for what.
 func ReplaceRoot(tx *store.Tx, t model.RootTask, v model.Volume) (*model.RootTask, error) {
 	v.State, v.Created, v.Loading = model.VolumeCreating, tx.Now(), loads(tx, &v)
-	t.New, t.Created, t.State = v.ID, tx.Now(), model.RootTaskInProgress
-	return &t, errorsOf(store.Volumes.Put(tx, &v), store.RootTasks.Put(tx, &t))
+	Succeed(tx, &v, store.Volumes.Get(tx, t.Old))
+	if err := store.Volumes.Put(tx, &v); err != nil {
+		return nil, err
+	}
+	return ReplaceRootWith(tx, t, v.ID)
+}
+
+// ReplaceRootWith is ReplaceRoot for a volume that exists, and that no instance has.
+func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.RootTask, error) {
+	if old := store.Volumes.Get(tx, t.Old); t.LaunchDigest == "" && t.LaunchSnapshot == "" {
+		t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
+		if before := store.RootTasks.First(tx, "instance", t.Instance); before != nil {
+			t.LaunchDigest, t.LaunchSnapshot = before.LaunchDigest, before.LaunchSnapshot
+		}
+	}
+	t.New, t.Created, t.State = volume, tx.Now(), model.RootTaskInProgress
+	return &t, errorsOf(store.RootTasks.Put(tx, &t), forgetRootTasks(tx, t.Instance))
+}
+
+// rootTasksShown is how many replacements of one instance are remembered.
+const rootTasksShown = 20
+
+func forgetRootTasks(tx *store.Tx, instance string) error {
+	all := slices.SortedFunc(store.RootTasks.By(tx, "instance", instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
+	for _, t := range all[min(len(all), rootTasksShown):] {
+		if err := store.RootTasks.Delete(tx, t.ID); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Succeed records on a new volume that it holds the disk that old has held, so that the disk's backups and TPM follow it.
+// Old may be nil.
+func Succeed(tx *store.Tx, v, old *model.Volume) {
+	if !tx.Knows(13) {
+		return
+	}
+	if v.Filled = tx.Now(); old == nil {
+		return
+	}
+
+	v.Ancestors = []string{old.ID}
+	for _, id := range copies.Ancestors(tx, old) {
+		if store.Snapshots.First(tx, "volume", id) != nil {
+			v.Ancestors = append(v.Ancestors, id)
+		}
+	}
 }
 
 // ReplacingRoot returns the task that replaces an instance's root volume now, or nil.

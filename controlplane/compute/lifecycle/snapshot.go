@@ -115,9 +115,11 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 		}
 	}
 	from := store.Snapshots.Get(tx, v.SnapshotID)
-	for h := range store.Hosts.By(tx, "zone", store.Key(v.Region, v.Zone)) {
-		if next.Host == "" && h.Up && h.Repository != "" && (from == nil || from.Repository == h.Repository) {
-			next.Host = h.ID
+	for _, cordoned := range []bool{false, true} {
+		for h := range store.Hosts.By(tx, "zone", store.Key(v.Region, v.Zone)) {
+			if next.Host == "" && h.Up && h.Repository != "" && h.Cordoned == cordoned && (from == nil || CanRead(tx, from, h)) {
+				next.Host = h.ID
+			}
 		}
 	}
 	if next.Host == "" {
@@ -280,19 +282,6 @@ func reaches(r store.Reader, repository, besides string) string {
 		}
 	}
 	return ""
-}
-
-// onlyThere returns one of the snapshots that a host alone reaches, or nil.
-func onlyThere(r store.Reader, h *model.Host) *model.Snapshot {
-	if h.Repository == "" || reaches(r, h.Repository, h.ID) != "" {
-		return nil
-	}
-	for s := range store.Snapshots.List(r) {
-		if s.State == model.SnapshotCompleted && s.Repository == h.Repository {
-			return s
-		}
-	}
-	return nil
 }
 
 // The states of an image. One that is made of a snapshot is pending until that is completed.

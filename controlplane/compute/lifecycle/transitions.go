@@ -162,7 +162,9 @@ func look(r store.Reader, i *model.Instance, now time.Time) situation {
 	s := situation{i: i, b: Boot(r, i)}
 	s.hostGone = s.b != nil && store.Hosts.Get(r, s.b.Host) == nil
 	s.devices = !i.Terminated.IsZero() && awaitsDevices(r, i.ID)
-	s.fetches = s.alive() && s.b.Phase < model.PhaseRunning && slices.ContainsFunc(volumesOf(r, i.ID), func(v *model.Volume) bool { return v.From != "" })
+	s.fetches = s.alive() && s.b.Phase < model.PhaseRunning && slices.ContainsFunc(volumesOf(r, i.ID), func(v *model.Volume) bool {
+		return v.From != "" || fetchesFromPeer(r, v)
+	})
 	if s.alive() && s.b.Waits() && i.Effective() == model.WantRunning {
 		s.turn = turn(r, i, s.b, now)
 	}

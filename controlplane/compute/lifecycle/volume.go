@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -27,6 +28,7 @@ type VolumeReport struct {
 	Impaired string // what is wrong with the volume now, empty if nothing
 	Loading  bool   // the file lacks something of the snapshot that the volume begins as
 	Loaded   int    // percent, while it does
+	Missing  bool   // the host does not find the file
 }
 
 // ReportVolume takes a host's report of a volume. A volume that could not be made fails the boot
@@ -40,11 +42,13 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		return nil
 	case r.State == VolumeDeleted && slices.Contains(v.Hosts(), host):
 		return fileDeleted(tx, v, host)
+	case r.Missing && v.Holder() == host:
+		return fileMissing(tx, v, r.Impaired)
 	case v.Host != host:
 		return fmt.Errorf("volume %s: %w; it belongs to %s", r.ID, ErrWrongHost, v.Host)
 	}
 	next := *v
-	next.Fault = clip(r.Impaired)
+	next.Fault, next.Missing = clip(r.Impaired), v.Missing && r.State != VolumeCreated
 	switch arrives := v.From != ""; {
 	case r.State == VolumeFailed:
 		if failed, err := failBoot(tx, v, r.Message); failed || err != nil {
@@ -62,7 +66,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	}
 	if v.Loading && next.From == "" && r.State == VolumeCreated {
 		if next.Loading, next.Loaded = r.Loading, r.Loaded; !r.Loading {
-			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != ""
+			next.Loaded, next.Restore, next.Made = 0, "", next.Made || v.Restore != "" || !begins(tx, v.Instance) // its snapshot may now be deleted
 		}
 	}
 	if v.Change.Running() && r.SizeGiB >= v.SizeGiB {
@@ -76,6 +80,25 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		return nil
 	}
 	return bringVolumes(tx, i.ID, Boot(tx, i).Host)
+}
+
+// fileMissing notes that the host which should have a volume's data does not find it. A copy from that host is given up.
+func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
+	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // the report is from before a restore
+		return nil
+	}
+	next := *v
+	next.Fault, next.Missing = clip(message), tx.Knows(13)
+	if v.From == "" {
+		return putVolume(tx, v, &next)
+	}
+
+	next.Host, next.From, next.Leftovers = v.From, "", append(slices.Clone(v.Leftovers), v.Host)
+	if err := putVolume(tx, v, &next); err != nil {
+		return err
+	}
+	_, err := failBoot(tx, &next, message)
+	return err
 }
 
 // begins reports whether an instance has never run: what its host made for it may be made again on
@@ -152,7 +175,7 @@ func volumesRun(tx *store.Tx, instance string) error {
 		if v.State == model.VolumeCreating {
 			next.State = model.VolumeInUse
 		}
-		next.Made = v.Made || v.Attachment != "" && !v.Arriving
+		next.Made = v.Made || !v.Arriving
 		if err := putVolume(tx, v, &next); err != nil {
 			return err
 		}

@@ -39,6 +39,14 @@ func DeleteVolume(tx *store.Tx, v *model.Volume) error {
 	return discardVolume(tx, v)
 }
 
+// DiscardUnused is DeleteVolume for a volume that has nothing of its owner's, and so does not go to the recycle bin.
+func DiscardUnused(tx *store.Tx, v *model.Volume) error {
+	if v.Instance != "" || v.State == model.VolumeDeleting {
+		return nil
+	}
+	return deleteVolume(tx, v)
+}
+
 // AttachVolume gives an instance a volume that is available. Where there is a guest it gets the
 // disk now; else the next one has it from its start. The caller has asked CanBring.
 func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device string) (*model.Volume, error) {
@@ -124,7 +132,14 @@ func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
 // CanReach reports whether a volume's file is where guests of a host can have it, or can be made
 // there. Hosts with the same storage have the same files.
 func CanReach(r store.Reader, v *model.Volume, host string) bool {
-	return v.Host == "" || v.Host == host || !written(v) || sameStorage(r, v.Host, host)
+	switch {
+	case v.Host == host || sameStorage(r, v.Host, host):
+		return true
+	case v.Host != "" && written(v):
+		return false
+	}
+	s := store.Snapshots.Get(r, v.SnapshotID)
+	return s == nil || v.ImageDigest != "" || CanRead(r, s, store.Hosts.Get(r, host))
 }
 
 // written reports whether a volume may have something on it.
@@ -137,7 +152,14 @@ func CanBring(r store.Reader, v *model.Volume, host string) bool {
 		return true
 	}
 	from, to := store.Hosts.Get(r, v.Host), store.Hosts.Get(r, host)
-	return from != nil && to != nil && from.Up && from.Migration != "" && copiesVolumes(from) && copiesVolumes(to)
+	if from == nil || to == nil || !from.Up || from.Migration == "" || !copiesVolumes(from) || !copiesVolumes(to) || v.Missing || !written(v) {
+		return false
+	}
+
+	// Older agents copy only the disk.
+	i := store.Instances.Get(r, v.Instance)
+	hasFiles := i != nil && i.RootVolume == v.ID && (len(i.Firmware) > 0 || i.Hibernated())
+	return !hasFiles || sharesStorage(from) && sharesStorage(to)
 }
 
 func copiesVolumes(h *model.Host) bool {
@@ -153,34 +175,39 @@ func sameStorage(r store.Reader, one, other string) bool {
 // already arrives first: then this is called again.
 func bringVolumes(tx *store.Tx, instance, host string) error {
 	for _, v := range volumesOf(tx, instance) {
-		next := *v
-		switch {
-		case v.From != "" || v.State == model.VolumeDeleting:
-			continue
-		case CanReach(tx, v, host):
-			if next.Host = host; v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
-				next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // it may just have been made there
-			}
-			if err := handOver(tx, v, host); err != nil {
-				return err
-			}
-		case CanBring(tx, v, host):
-			next.From, next.Host, next.Moves = v.Host, host, v.Moves+1
-			next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host || sameStorage(tx, h, host) })
-		}
-		if err := putVolume(tx, v, &next); err != nil {
+		if err := bringVolume(tx, v, host); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// bringVolume has a volume come to a host, if it can.
+func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
+	next := *v
+	switch {
+	case v.From != "" || v.State == model.VolumeDeleting:
+		return nil
+	case CanReach(tx, v, host) || v.Host == "": // the host says why if it cannot read the snapshot
+		if next.Host = host; v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
+			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // it may just have been made there
+		}
+		if err := handOver(tx, v, host); err != nil {
+			return err
+		}
+	case CanBring(tx, v, host):
+		next.From, next.Host, next.Moves = v.Host, host, v.Moves+1
+		next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host || sameStorage(tx, h, host) })
+	}
+	return putVolume(tx, v, &next)
+}
+
 // HostsToStart returns on which hosts a stopped instance can start, those to be tried first coming
 // first: where all of its volumes are; where the largest is; and where all can be brought. Nil is any host.
 func HostsToStart(r store.Reader, i *model.Instance) [][]string {
-	var with []*model.Volume // that have a file
+	var with []*model.Volume // that have a file, or need a snapshot
 	for _, v := range volumesOf(r, i.ID) {
-		if v.Host != "" && v.State != model.VolumeDeleting {
+		if (v.Host != "" || v.Loading) && v.State != model.VolumeDeleting {
 			with = append(with, v)
 		}
 	}
@@ -188,13 +215,12 @@ func HostsToStart(r store.Reader, i *model.Instance) [][]string {
 		return [][]string{nil}
 	}
 	largest := slices.MaxFunc(with, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
-	root := store.Volumes.Get(r, i.RootVolume)
 	all, near, can := []string{}, []string{}, []string{}
 	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
 		lacks := func(have func(store.Reader, *model.Volume, string) bool) bool {
 			return slices.ContainsFunc(with, func(v *model.Volume) bool { return !have(r, v, h.ID) })
 		}
-		if lacks(CanBring) || i.Hibernated() && root != nil && !CanReach(r, root, h.ID) { // its memory is beside its root
+		if lacks(CanBring) {
 			continue
 		}
 		can = append(can, h.ID)

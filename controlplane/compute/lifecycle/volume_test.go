@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -69,8 +70,8 @@ func TestALostVolumeIsShown(t *testing.T) {
 	w.attach("f", "")
 	w.has("host-1", 1, "f", false)
 	w.update(func(tx *store.Tx) error {
-		_, err := CreateVolume(tx, model.Volume{ID: "free", Host: "host-1", SizeGiB: 1})
-		return err
+		_, err := CreateVolume(tx, model.Volume{ID: "blank", Host: "host-1", SizeGiB: 1})
+		return errors.Join(err, store.Volumes.Put(tx, &model.Volume{ID: "free", Host: "host-1", SizeGiB: 1, State: model.VolumeAvailable, Made: true}))
 	})
 	w.hostUp("host-1", false)
 	w.update(func(tx *store.Tx) error {
@@ -90,5 +91,8 @@ func TestALostVolumeIsShown(t *testing.T) {
 	}
 	if w.volume("vol-i") != nil {
 		t.Error("the root is still there")
+	}
+	if v := w.volume("blank"); v.State != model.VolumeAvailable || v.Host != "" {
+		t.Errorf("a volume that was never written has nothing to lose: %+v", v)
 	}
 }

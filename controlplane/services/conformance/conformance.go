@@ -129,7 +129,7 @@ func (s Subject) nameless(t *testing.T) {
 // names: reading actions are those that AWS names so. Their handlers get a transaction
 // that cannot write.
 func (s Subject) names(t *testing.T) {
-	reading := []string{"Describe", "Get", "Head", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test", "ExportClientVpn", "BatchGet", "Validate"}
+	reading := []string{"Describe", "Get", "Head", "List", "Search", "Simulate", "Decode", "Encrypt", "Decrypt", "ReEncrypt", "Generate", "Lookup", "Filter", "Test", "ExportClientVpn", "BatchGet", "Validate", "Plan"}
 	for a := range s.Registry.Actions() {
 		reads := slices.ContainsFunc(reading, func(p string) bool { return strings.HasPrefix(a.Name, p) })
 		if a.Name == "GetSessionToken" || a.Name == "GetFederationToken" { // the first one makes the key that seals them

@@ -190,6 +190,7 @@ func TestLaws(t *testing.T) {
 				{"CreateListener", "LoadBalancerArn={elasticloadbalancing.LoadBalancerArn}&Protocol=TCP&Port=80&DefaultActions.member.1.Type=forward&DefaultActions.member.1.TargetGroupArn={elasticloadbalancing.TargetGroupArn}"},
 				{"RegisterTargets", "TargetGroupArn={elasticloadbalancing.TargetGroupArn}&Targets.member.1.Id={InstanceId}"},
 			},
+			"jobs":            {{"StartClone", `{"InstanceId": "{InstanceId}", "Name": "copy"}`}},
 			"course":          {{"CheckStep", `{"StepId": "first-instance/launch"}`}},
 			"instanceconnect": {{"SendSSHPublicKey", `{"InstanceId": "{InstanceId}", "InstanceOSUser": "admin", "SSHPublicKey": "` + sshKey + `"}`}},
 			"ebs":             {{"StartSnapshot", `{"VolumeSize": 1, "Tags": [{"Key": "team", "Value": "a"}]}`}},

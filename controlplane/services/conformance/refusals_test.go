@@ -36,6 +36,7 @@ func TestViolationsHaveTheServicesCode(t *testing.T) {
 		"fis":                  {"ListExperiments", `{"maxResults": 101}`, "ValidationException"},
 		"iam":                  {"CreateUser", "UserName=" + long, "ValidationError"},
 		"instanceconnect":      {"SendSSHPublicKey", `{"InstanceId": "i"}`, "InvalidArgsException"},
+		"jobs":                 {"GetJob", `{"JobId": "` + long + `"}`, "ValidationException"},
 		"kms":                  {"ListKeys", `{"Limit": 0}`, "ValidationException"},
 		"logs":                 {"CreateLogGroup", `{"logGroupName": "` + long + `"}`, "InvalidParameterException"},
 		"rbin":                 {"ListRules", `{"ResourceType": "TAPE"}`, "ValidationException"},

@@ -258,11 +258,26 @@ func (i *imageRow) tags() model.Tags {
 func imagesOf(c *action.Call) iter.Seq[*imageRow] {
 	return func(yield func(*imageRow) bool) {
 		for i := range store.Images.List(c.Tx) {
-			if imageVisible(c, i) && i.State != imageDeregistered && (i.State == imageAvailable || i.Account == c.Account) && !yield(&imageRow{Image: i, account: c.Account, allowed: imageAllowed(c, i)}) {
+			if imageVisible(c, i) && i.State != imageDeregistered && (i.State == imageAvailable || i.Account == c.Account) && !yield(&imageRow{Image: asShown(c, i), account: c.Account, allowed: imageAllowed(c, i)}) {
 				return
 			}
 		}
 	}
+}
+
+// asShown returns an image as failed if one of its snapshots is damaged or lost.
+func asShown(r store.Reader, i *model.Image) *model.Image {
+	if i.Digest != "" && len(i.Devices) == 0 {
+		return i
+	}
+	for _, id := range i.Snapshots() {
+		if s := store.Snapshots.Get(r, id); s != nil && s.Damage != "" && i.State == imageAvailable {
+			failed := *i
+			failed.State = lifecycle.ImageFailed
+			return &failed
+		}
+	}
+	return i
 }
 
 func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*gen.DescribeImagesResult, error) {

@@ -140,5 +140,5 @@ func TestLaunchSaysThatFewHostsHaveTheImage(t *testing.T) {
 	})
 	const launch = `RunInstances {"ImageId":%q,"InstanceType":"t3.nano","MinCount":1,"MaxCount":1}`
 	c.Do(launch, servicetest.Image)
-	c.Refused("InsufficientInstanceCapacity: same snapshot repository", launch, image.ID)
+	c.Refused("InsufficientInstanceCapacity: the host with these snapshots is down", launch, image.ID)
 }

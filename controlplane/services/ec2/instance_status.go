@@ -80,10 +80,10 @@ func systemCheck(i *instanceRow) check {
 // instanceCheck says whether the guest runs and has what it needs, as far as its host knows.
 func instanceCheck(i *instanceRow) check {
 	switch s := systemCheck(i); {
-	case s.status == "ok" && i.boot.Phase < model.PhaseRunning:
-		return check{status: "initializing", reachability: "initializing"} // it is started again
 	case s.status == "ok" && i.boot.Impaired != "":
 		return check{status: "impaired", reachability: "failed", since: i.boot.ImpairedSince}
+	case s.status == "ok" && i.boot.Phase < model.PhaseRunning:
+		return check{status: "initializing", reachability: "initializing"} // it is started again
 	case s.status != "impaired":
 		return s
 	}

@@ -338,12 +338,17 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 	if l.needsPeripherals() {
 		request.Features = append(request.Features, model.FeaturePeripherals)
 	}
-	near, err := reaching(c, l.volumes)
+	near, able, err := reaching(c, l.volumes)
 	if err != nil {
 		return scheduler.Placement{}, err
 	}
-	request.Hosts = both(request.Hosts, near)
+	among := request.Hosts
+	request.Hosts = both(among, near)
 	place, why := a.placeByFirmware(c, l, request)
+	if near != nil && len(place.Assignments) < most { // other hosts have to copy the snapshots before a guest starts
+		request.Hosts = both(among, able)
+		place, why = a.placeByFirmware(c, l, request)
+	}
 	if l.spot != nil {
 		place.Assignments = place.Assignments[:min(len(place.Assignments), spare[place.Zone])]
 	} else if len(place.Assignments) == 0 {
@@ -357,7 +362,7 @@ func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error
 		if err := a.checkOfferedIn(c, l.instanceType.Name, l.instanceType.Arch, zones); err != nil {
 			return place, err
 		}
-		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), near), l.devices, zones)
+		return place, withDeviceAdvice(c, explainReach(noRoom(l.place, l.instanceType.Name, zones, why), able), l.devices, zones)
 	}
 	if free := l.freeAddresses(c, place.Zone); len(place.Assignments) > free {
 		place.Assignments = place.Assignments[:free]

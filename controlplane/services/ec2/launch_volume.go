@@ -259,8 +259,9 @@ func (l *launch) diskMiB() (mib int) {
 	return mib + l.instanceType.Store.MiB()
 }
 
-// reaching returns the hosts that have the snapshots in reach which a launch's volumes begin as; nil is any host.
-func reaching(c *action.Call, volumes []volumeSpec) (hosts []string, err error) {
+// reaching returns the hosts that have the snapshots of a launch's volumes in their own repository, and the hosts that can read
+// these snapshots at all. Nil is any host.
+func reaching(c *action.Call, volumes []volumeSpec) (near, able []string, err error) {
 	var of []*model.Snapshot
 	for _, v := range volumes {
 		if s := store.Snapshots.Get(c, v.from.snapshot); s != nil && v.from.digest == "" {
@@ -268,24 +269,29 @@ func reaching(c *action.Call, volumes []volumeSpec) (hosts []string, err error) 
 		}
 	}
 	if len(of) == 0 {
-		return nil, nil
+		return nil, nil, nil
 	}
-	all := true
+
+	near, hosts := []string{}, 0
 	for h := range store.Hosts.List(c) {
-		if slices.ContainsFunc(of, func(s *model.Snapshot) bool { return s.Repository != h.Repository }) {
-			all = false
-		} else {
-			hosts = append(hosts, h.ID)
+		hosts++
+		if !slices.ContainsFunc(of, func(s *model.Snapshot) bool { return s.Repository != h.Repository }) {
+			near = append(near, h.ID)
+		}
+		if !slices.ContainsFunc(of, func(s *model.Snapshot) bool { return !lifecycle.CanRead(c, s, h) }) {
+			able = append(able, h.ID)
 		}
 	}
 	switch {
-	case hosts == nil:
-		return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "No host can currently access the snapshot '%s'.", of[0].ID).
+	case able == nil:
+		return nil, nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "No host can currently access the snapshot '%s'.", of[0].ID).
 			Because("no host uses the snapshot's repository; see --snapshots")
-	case all:
-		return nil, nil
+	case len(near) == hosts:
+		return nil, nil, nil
+	case len(able) == hosts:
+		return near, nil, nil
 	}
-	return hosts, nil
+	return near, able, nil
 }
 
 // explainReach adds to a capacity error that only some hosts were candidates, if reaching returned any.
@@ -295,6 +301,6 @@ func explainReach(err error, reach []string) error {
 	}
 	explained := *apierr.From(err)
 	explained.Message += " Only some hosts can access the snapshots of this image or its volumes. " +
-		"Try another zone, or ask the operator to give all hosts the same snapshot repository (--snapshots)."
+		"Try another zone, or ask the operator whether the host with these snapshots is down or needs an upgrade."
 	return &explained
 }

@@ -43,7 +43,7 @@ var volumeListing = resource.Volumes.Listing("DescribeVolumes", wire.PageLimits{
 		"operator.principal":     resource.NoValue[*model.Volume],
 		"size":                   func(v *model.Volume) []string { return resource.IntValue(v.SizeGiB) },
 		"snapshot-id":            func(v *model.Volume) []string { return resource.StringValue(v.SnapshotID) },
-		"status":                 func(v *model.Volume) []string { return resource.StringValue(string(v.State)) },
+		"status":                 func(v *model.Volume) []string { return resource.StringValue(string(v.Shown())) },
 		"volume-id":              func(v *model.Volume) []string { return resource.StringValue(v.ID) },
 		"volume-type":            func(v *model.Volume) []string { return resource.StringValue(v.Type) },
 	})
@@ -60,7 +60,7 @@ func (a *API) describeVolumes(c *action.Call, in *gen.DescribeVolumesRequest) (*
 func toVolume(v *model.Volume) *gen.Volume {
 	out := &gen.Volume{
 		Attachments: []*gen.VolumeAttachment{}, AvailabilityZone: &v.Zone, CreateTime: &v.Created, Encrypted: new(v.KMSKey != ""), KmsKeyId: ptr.NonZero(v.KMSKey),
-		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.State)), VolumeId: &v.ID, Tags: resource.ToTags(v.Tags),
+		Size: new(int64(v.SizeGiB)), SnapshotId: &v.SnapshotID, State: new(string(v.Shown())), VolumeId: &v.ID, Tags: resource.ToTags(v.Tags),
 		VolumeType: &v.Type, MultiAttachEnabled: new(false),
 	}
 	out.AvailabilityZoneId = new(model.ZoneID(v.Zone))

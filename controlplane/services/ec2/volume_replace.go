@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
@@ -74,25 +75,12 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	}
 	out := toRootTask(made)
 	out.TaskState = new(string(model.RootTaskPending)) // as EC2 answers, whatever it is a moment later
-	return &gen.CreateReplaceRootVolumeTaskResult{ReplaceRootVolumeTask: out}, forgetRootTasks(c, i.ID)
-}
-
-// rootTasksShown is how many replacements of one instance are remembered.
-const rootTasksShown = 20
-
-func forgetRootTasks(c *action.Call, instance string) error {
-	all := slices.SortedFunc(store.RootTasks.By(c, "instance", instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
-	for _, t := range all[min(len(all), rootTasksShown):] {
-		if err := store.RootTasks.Delete(c.Tx, t.ID); err != nil {
-			return err
-		}
-	}
-	return nil
+	return &gen.CreateReplaceRootVolumeTaskResult{ReplaceRootVolumeTask: out}, nil
 }
 
 // newRoot finds what an instance's new root volume is to begin as.
 func newRoot(c *action.Call, i *model.Instance, old *model.Volume, t *model.RootTask) (content, error) {
-	roots := []string{old.ID}
+	roots := append([]string{old.ID}, copies.Ancestors(c, old)...)
 	t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
 	for before := range store.RootTasks.By(c, "instance", i.ID) {
 		roots = append(roots, before.Old, before.New)
@@ -160,9 +148,9 @@ func (a *API) rootLike(c *action.Call, old *model.Volume, from content) (*model.
 	}
 	of := store.Snapshots.Get(c, from.snapshot)
 	if from.digest == "" {
-		if h := store.Hosts.Get(c, old.Host); h == nil || h.Repository != of.Repository {
+		if !lifecycle.CanRead(c, of, store.Hosts.Get(c, old.Host)) {
 			return nil, apierr.WithStatus(500, "InsufficientInstanceCapacity", "The instance's host cannot access the snapshot '%s'.", of.ID).
-				Because("the host uses a different repository; see --snapshots")
+				Because("the host with the snapshot's repository is down, or one of the two hosts needs an upgrade")
 		}
 	}
 	var err error

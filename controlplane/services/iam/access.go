@@ -57,7 +57,7 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	if err := checkEndpointPolicy(c, want); err != nil {
 		return err
 	}
-	if c.Identity.IsRoot() && !want.ResourcePolicies || unasked[want.Action] {
+	if c.Identity.IsRoot() && !want.ResourcePolicies || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
 		return nil
 	}
 	who, err := callerOf(c)
@@ -164,6 +164,10 @@ func stands(c *action.Call) error {
 // unasked are actions that policies do not decide here. AssumeRole looks at the role's trust policy, too,
 // and the others are for everybody.
 var unasked = map[string]bool{"sts:AssumeRole": true, "sts:AssumeRoleWithWebIdentity": true, "sts:GetCallerIdentity": true, "sts:GetSessionToken": true}
+
+// asksForItself begins the actions of jobs. They require the permissions for the EC2 actions that they stand for, so a policy that
+// allows those actions needs no further statement.
+const asksForItself = "jobs:"
 
 // caller is the sender of a request, with the identity whose policies count: a user, or the role of a session.
 // Of an account's root there is none.

@@ -15,12 +15,16 @@ type Server struct {
 	Joined  time.Time
 	// IPv6 are its machine's IPv6 addresses, sorted, without link-local ones. Guests cannot reach them.
 	IPv6 []netip.Addr `since:"11"`
+	// BucketStore is the ID of the store of S3 objects that it has, or empty. See Bucket.Store.
+	BucketStore string `since:"13"`
+	// Images are the sorted digests of the imported images whose files it has.
+	Images []string `since:"13"`
 }
 
 // Equal reports whether two rows have the same content.
 func (s *Server) Equal(o Server) bool {
 	return s.ID == o.ID && s.Name == o.Name && s.Address == o.Address && s.Version == o.Version && s.Joined.Equal(o.Joined) &&
-		slices.Equal(s.IPv6, o.IPv6)
+		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.Images, o.Images)
 }
 
 // Membership says that a server or a host was given a certificate, and whether it is

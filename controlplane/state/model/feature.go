@@ -37,6 +37,9 @@ const (
 	FeatureBackups = "backups"
 	// FeatureBucketBackups: the agent answers RepositoryCall's operations on blobs.
 	FeatureBucketBackups = "bucket-backups"
+	// FeaturePeerStorage says that it reads other hosts' repositories and serves its own, and that a volume moves with its
+	// UEFI variables, TPM state and saved memory.
+	FeaturePeerStorage = "peer-storage"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureHostedZones: the resolvers of VPCs answer from Route 53's zones.

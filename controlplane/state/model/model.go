@@ -166,6 +166,8 @@ type Host struct {
 	MemoryPercent int    // of the memory given out; 0 is the cluster's setting
 	Cordoned      bool   // takes no new boots
 	Draining      bool   // and lets go of those that it has
+	Retiring      bool   `since:"13"` // and its volumes and snapshots move to other hosts
+	RetireProblem string `since:"13"` // why that does not advance
 
 	// What follows is what the host last said of itself, rounded: see agent.proto's HostStatus.
 	DiskMiB   int      `since:"2"` // of the storage of its volumes; 0 is not known
@@ -179,6 +181,8 @@ type Host struct {
 	// says where that is, or why there is none.
 	Repository      string `since:"2"`
 	RepositoryPlace string `since:"2"`
+	// LastRepository is the latest Repository that was not empty. It differs while the repository is not mounted.
+	LastRepository string `since:"13"`
 	// LANs says which of the operator's LANs guests can join there.
 	LANs HostLANs `since:"10"`
 	// Edge has its BGP sessions and its way out for IPv6.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -81,6 +82,13 @@ type Volume struct {
 	Bin Bin `since:"4"`
 	// Restore is set while the volume is being restored from SnapshotID, with its UEFI variables and TPM state.
 	Restore VolumeRestore `since:"7"`
+	// Missing says that the volume was written, and that its host does not find its file. The host's storage may not be mounted.
+	Missing bool `since:"13"`
+	// Filled is when a rollback, a root replacement or a restore gave the volume the content of SnapshotID. That snapshot
+	// then counts as its state of this time. It is zero for other volumes.
+	Filled time.Time `since:"13"`
+	// Ancestors are the volumes that held this disk before it, the latest first. Their snapshots protect it too.
+	Ancestors []string `since:"13"`
 }
 
 // OwnedBy reports whether an account has the volume in a region. One in the recycle bin is gone, for all actions but the bin's.
@@ -181,4 +189,18 @@ func (v *Volume) Bounds() (iops, throughputMiB int) {
 		iops, throughputMiB = 200, 90
 	}
 	return iops, throughputMiB
+}
+
+// TagOrigin is on a volume that a rollback created. Its value is the first volume in the line of volumes that it replaces.
+const TagOrigin = "mica:origin"
+
+// Holder returns the host that has the volume's data now, or "".
+func (v *Volume) Holder() string { return cmp.Or(v.From, v.Host) }
+
+// Shown returns the state that the volume's account sees.
+func (v *Volume) Shown() VolumeState {
+	if v.Missing && v.State == VolumeAvailable {
+		return VolumeError
+	}
+	return v.State
 }

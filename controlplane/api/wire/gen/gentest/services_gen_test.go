@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/rbin"
@@ -1002,6 +1003,16 @@ var services = []service{
 		"GetExercise":   func() (input, output) { return new(course.GetExerciseRequest), new(course.GetExerciseResponse) },
 		"CheckStep":     func() (input, output) { return new(course.CheckStepRequest), new(course.CheckStepResponse) },
 		"GetHostView":   func() (input, output) { return new(course.GetHostViewRequest), new(course.GetHostViewResponse) },
+	}},
+	{jobs.Service, table{
+		"PlanRollback":  func() (input, output) { return new(jobs.PlanRollbackRequest), new(jobs.PlanRollbackResponse) },
+		"StartRollback": func() (input, output) { return new(jobs.StartRollbackRequest), new(jobs.StartRollbackResponse) },
+		"PlanClone":     func() (input, output) { return new(jobs.PlanCloneRequest), new(jobs.PlanCloneResponse) },
+		"StartClone":    func() (input, output) { return new(jobs.StartCloneRequest), new(jobs.StartCloneResponse) },
+		"ListJobs":      func() (input, output) { return new(jobs.ListJobsRequest), new(jobs.ListJobsResponse) },
+		"GetJob":        func() (input, output) { return new(jobs.GetJobRequest), new(jobs.GetJobResponse) },
+		"CancelJob":     func() (input, output) { return new(jobs.CancelJobRequest), new(jobs.CancelJobResponse) },
+		"DeleteJob":     func() (input, output) { return new(jobs.DeleteJobRequest), new(jobs.DeleteJobResponse) },
 	}},
 	{dlm.Service, table{
 		"CreateLifecyclePolicy": func() (input, output) {

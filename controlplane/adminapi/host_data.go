@@ -1,0 +1,181 @@
+package adminapi
+
+import (
+	"errors"
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/retire"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+// registerHostData adds the routes that move or give up a host's data. A preview has its own route, because an older server
+// would ignore a parameter and run the command.
+func (a *API) registerHostData(handle func(pattern string, h http.HandlerFunc)) {
+	handle("GET /v1/hosts/{id}/removal", answer(a.losing("RemoveHost", a.removeHost)))
+	handle("DELETE /v1/hosts/{id}", answer(a.losing("RemoveHost", a.removeHost)))
+	handle("GET /v1/hosts/{id}/restore", answer(a.losing("RestoreHost", a.restoreHost)))
+	handle("POST /v1/hosts/{id}/restore", answer(a.losing("RestoreHost", a.restoreHost)))
+	handle("GET /v1/hosts/{id}/retire", answer(a.retirement))
+	handle("POST /v1/hosts/{id}/retire", answer(a.retire))
+	handle("POST /v1/volumes/{id}/move", answer(a.moveVolume))
+	handle("GET /v1/volumes/{id}/move", answer(a.volumePlace))
+	handle("GET "+PathCopies, answer(a.copies))
+}
+
+// losing makes a handler of a command that can lose data. A GET runs the same code, and discards its changes.
+func (a *API) losing(action string, change func(*http.Request, *store.Tx, string) ([]copies.Item, error)) func(*http.Request) (any, error) {
+	return func(r *http.Request) (any, error) {
+		var out HostChange
+		err := a.DB.Update(r.Context(), store.Meta{Action: action, Actor: "operator"}, func(tx *store.Tx) error {
+			h, err := findHost(tx, r.PathValue("id"))
+			if err != nil {
+				return err
+			}
+			out.Host = h.ID
+			if out.Loss, err = change(r, tx, h.ID); err == nil && r.Method == http.MethodGet {
+				return errChecked
+			}
+			return err
+		})
+		if errors.Is(err, errChecked) {
+			err = nil
+		}
+		return out, err
+	}
+}
+
+func (a *API) removeHost(r *http.Request, tx *store.Tx, id string) (loss []copies.Item, err error) {
+	if r.URL.Query().Get("lost") == "true" {
+		loss, err = lifecycle.RemoveLost(tx, id, a.Placement)
+	} else {
+		err = lifecycle.Remove(tx, id)
+	}
+	if err != nil || a.ShutOut == nil {
+		return loss, err
+	}
+	return loss, a.ShutOut(tx, id)
+}
+
+func (a *API) restoreHost(_ *http.Request, tx *store.Tx, id string) ([]copies.Item, error) {
+	return lifecycle.RestoreMissing(tx, id, a.Placement)
+}
+
+func (a *API) retire(r *http.Request) (any, error) {
+	var out HostChange
+	err := a.DB.Update(r.Context(), store.Meta{Action: "RetireHost", Actor: "operator"}, func(tx *store.Tx) error {
+		h, err := findHost(tx, r.PathValue("id"))
+		if err != nil {
+			return err
+		}
+		did, err := retire.Begin(tx, h.ID, a.Placement)
+		out = HostChange{Host: h.ID, Stopped: slices.Sorted(maps.Keys(did.Stopped)), Moving: did.Moving, Waiting: did.Waiting, Why: did.Stopped}
+		return err
+	})
+	return out, err
+}
+
+func (a *API) retirement(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	h, err := findHost(v, r.PathValue("id"))
+	if err != nil {
+		return nil, err
+	}
+	return retire.StatusOf(v, h), nil
+}
+
+// VolumePlace is where a volume's file is.
+type VolumePlace struct {
+	Volume string `json:"volume"`
+	Host   string `json:"host"`
+	// From is the host that it is still being copied from, and Problem says why that does not advance.
+	From    string `json:"from,omitempty"`
+	Problem string `json:"problem,omitempty"`
+}
+
+func findVolume(r store.Reader, id string) (*model.Volume, error) {
+	if v := store.Volumes.Get(r, id); v != nil && v.State != model.VolumeDeleting {
+		return v, nil
+	}
+	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidVolume.NotFound", "no volume has the ID %q", id)
+}
+
+func (a *API) volumePlace(r *http.Request) (any, error) {
+	view, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	v, err := findVolume(view, r.PathValue("id"))
+	if err != nil {
+		return nil, err
+	}
+	return VolumePlace{Volume: v.ID, Host: v.Host, From: v.From, Problem: v.Fault}, nil
+}
+
+func (a *API) moveVolume(r *http.Request) (any, error) {
+	var out VolumePlace
+	err := a.DB.Update(r.Context(), store.Meta{Action: "MoveVolume", Actor: "operator"}, func(tx *store.Tx) error {
+		v, err := findVolume(tx, r.PathValue("id"))
+		if err != nil {
+			return err
+		}
+		to, err := requestedHost(tx, r)
+		if err == nil {
+			to, err = lifecycle.MoveVolume(tx, v, to)
+		}
+		out = VolumePlace{Volume: v.ID, Host: to, From: store.Volumes.Get(tx, v.ID).From}
+		return err
+	})
+	return out, err
+}
+
+// requestedHost returns the ID of the host that a request's parameter "to" names, or "".
+func requestedHost(r store.Reader, request *http.Request) (string, error) {
+	to := request.URL.Query().Get("to")
+	if to == "" {
+		return "", nil
+	}
+	h, err := findHost(r, to)
+	if err != nil {
+		return "", err
+	}
+	return h.ID, nil
+}
+
+// PathCopies answers with a MachineData for each host and server.
+const PathCopies = "/v1/copies"
+
+// MachineData is what the loss of a host or a server would cost.
+type MachineData struct {
+	Role string `json:"role"` // host or server
+	ID   string `json:"id"`
+	Name string `json:"name"`
+	// Only is the data that has no current copy elsewhere. Missing is what a host should have, and does not find.
+	Only    []copies.Item `json:"only,omitempty"`
+	Missing []copies.Item `json:"missing,omitempty"`
+}
+
+func (a *API) copies(r *http.Request) (any, error) {
+	v, err := a.read(r)
+	if err != nil {
+		return nil, err
+	}
+	out := []MachineData{}
+	for s := range store.Servers.List(v) {
+		out = append(out, MachineData{Role: "server", ID: s.ID, Name: s.Name, Only: copies.Without(v, copies.Machine{Server: s.ID})})
+	}
+	for h := range store.Hosts.List(v) {
+		if h.Hypervisor != "sim" { // it has no data, and there may be thousands
+			out = append(out, MachineData{"host", h.ID, h.Name, copies.Without(v, copies.Machine{Host: h.ID}), copies.Missing(v, h.ID)})
+		}
+	}
+	return out, nil
+}

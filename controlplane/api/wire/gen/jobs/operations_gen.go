@@ -1,0 +1,50 @@
+// Code generated from gen/models and gen/members/jobs.txt; DO NOT EDIT.
+
+package jobs
+
+import "github.com/micacloud/mica/controlplane/api/wire/protocol"
+
+// Service describes Mica Jobs.
+var Service = &protocol.Service{
+	Name: "jobs", Signs: "jobs", Policy: "jobs", Protocols: []protocol.Protocol{protocol.JSON11},
+	Version: "2026-12-29", Namespace: "", Target: "MicaJobs", Global: false,
+	Operations: Operations, Minimal: Minimal,
+	Invalid: "ValidationException",
+}
+
+// Operations are all actions of the service, whether Mica has them or not.
+var Operations = []string{
+	"CancelJob",
+	"DeleteJob",
+	"GetJob",
+	"ListJobs",
+	"PlanClone",
+	"PlanRollback",
+	"StartClone",
+	"StartRollback",
+}
+
+// Generated are the actions whose types this package holds.
+var Generated = []string{
+	"PlanRollback",
+	"StartRollback",
+	"PlanClone",
+	"StartClone",
+	"ListJobs",
+	"GetJob",
+	"CancelJob",
+	"DeleteJob",
+}
+
+// Minimal has, by action, a smallest request that its type takes: what the model
+// requires and no more, with values that mean nothing.
+var Minimal = map[string]string{
+	"PlanRollback":  "{\"InstanceId\":\"x\"}",
+	"StartRollback": "{\"InstanceId\":\"x\"}",
+	"PlanClone":     "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
+	"StartClone":    "{\"InstanceId\":\"x\",\"Name\":\"x\"}",
+	"ListJobs":      "{}",
+	"GetJob":        "{\"JobId\":\"x\"}",
+	"CancelJob":     "{\"JobId\":\"x\"}",
+	"DeleteJob":     "{\"JobId\":\"x\"}",
+}

@@ -1,0 +1,207 @@
+// Package copies knows where every copy of data is. Without answers "what is lost without this machine?" for every command
+// that removes, empties, restores or checks a machine. All functions only read the state.
+package copies
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Kind is a kind of data.
+type Kind string
+
+// The kinds of data.
+const (
+	Instance Kind = "instance"
+	Volume   Kind = "volume"
+	Snapshot Kind = "snapshot"
+	Image    Kind = "image"
+	Bucket   Kind = "bucket"
+)
+
+// Item is data whose only current copy is on one machine.
+type Item struct {
+	Kind    Kind   `json:"kind"`
+	ID      string `json:"id"`
+	Name    string `json:"name,omitempty"`
+	Account string `json:"account"`
+	// Instance is the instance that a volume is attached to.
+	Instance string `json:"instance,omitempty"`
+
+	// Saved is the time of the earlier copy that it can return to. It is zero if there is none, and the item is lost.
+	Saved time.Time `json:"saved,omitzero"`
+	// Snapshot is that copy of a volume, and Backup is that of a bucket or an imported image.
+	Snapshot string `json:"snapshot,omitempty"`
+	Backup   string `json:"backup,omitempty"`
+}
+
+// Lost reports whether no copy of the item would remain.
+func (i Item) Lost() bool { return i.Saved.IsZero() }
+
+// Machine is a host, a server, or the machine of `mica up`, which is both. The fields are IDs.
+type Machine struct{ Host, Server string }
+
+// Without returns the data that has no current copy besides the one on a machine. A machine that is merely down still counts
+// as having its copies.
+func Without(r store.Reader, m Machine) (items []Item) {
+	if h := store.Hosts.Get(r, m.Host); h != nil {
+		survives := Repositories(r, h.ID)
+		if h.Storage == "" {
+			items = volumeItems(r, volumesOn(r, h.ID), survives)
+		}
+		items = append(items, snapshotItems(r, repositoryOf(h), survives)...)
+	}
+	if s := store.Servers.Get(r, m.Server); s != nil {
+		items = append(items, serverItems(r, s)...)
+	}
+	return items
+}
+
+// Missing returns the volumes whose files a host does not find, and their instances.
+func Missing(r store.Reader, host string) []Item {
+	missing := slices.DeleteFunc(volumesOn(r, host), func(v *model.Volume) bool { return !v.Missing })
+	return volumeItems(r, missing, Repositories(r, ""))
+}
+
+// Written reports whether a volume's file may hold something that cannot be created again from its image or snapshot. A host
+// that lacks the file of such a volume must not create one.
+func Written(r store.Reader, v *model.Volume) bool {
+	if v.Made || v.Attachment != "" {
+		return v.Made
+	}
+
+	// Releases before schema 13 do not set Made on the root volume of a launch.
+	i := store.Instances.Get(r, v.Instance)
+	if v.State == model.VolumeCreating || i == nil {
+		return false
+	}
+	b := store.Boots.Get(r, model.BootID(i.ID, i.Epoch))
+	return b == nil || !b.IsFirst() || b.Phase >= model.PhaseRunning && b.Cause != model.EndFailed
+}
+
+// Replaceable reports whether any host can create a volume again, because it is still empty or equal to an imported image.
+func Replaceable(r store.Reader, v *model.Volume) bool {
+	return !Written(r, v) && (v.SnapshotID == "" || v.ImageDigest != "")
+}
+
+// repositoryOf returns the repository that a host has, even if it is not mounted now.
+func repositoryOf(h *model.Host) string { return cmp.Or(h.Repository, h.LastRepository) }
+
+// Repositories returns the repositories that exist without a host: those of the other hosts, and that of the backups.
+func Repositories(r store.Reader, without string) map[string]bool {
+	out := map[string]bool{}
+	for h := range store.Hosts.List(r) {
+		if h.ID != without {
+			out[repositoryOf(h)] = true
+		}
+	}
+	if p := store.BackupPlans.Get(r, model.BackupPlanID); p != nil {
+		out[p.Repository] = true
+	}
+	delete(out, "")
+	return out
+}
+
+// volumesOn returns the volumes whose data is on a host.
+func volumesOn(r store.Reader, host string) (out []*model.Volume) {
+	for v := range store.Volumes.By(r, "host", host) {
+		if v.Holder() == host && v.State != model.VolumeDeleting {
+			out = append(out, v)
+		}
+	}
+	return out
+}
+
+// volumeItems lists volumes whose files are gone, each instance before its volumes.
+func volumeItems(r store.Reader, gone []*model.Volume, repositories map[string]bool) (items []Item) {
+	groups := map[string][]*model.Volume{}
+	for _, v := range gone {
+		groups[cmp.Or(v.Instance, v.ID)] = append(groups[cmp.Or(v.Instance, v.ID)], v)
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		chosen := Choose(r, groups[name], func(s *model.Snapshot) bool { return s.Usable() && repositories[s.Repository] })
+		i, first := store.Instances.Get(r, name), len(items)
+		for _, v := range groups[name] {
+			isRoot, s := i != nil && i.RootVolume == v.ID, chosen[v.ID]
+			if s == nil && !isRoot && Replaceable(r, v) {
+				continue
+			}
+			item := Item{Kind: Volume, ID: v.ID, Name: v.Tags["Name"], Account: v.Account, Instance: v.Instance}
+			if s != nil {
+				item.Snapshot, item.Saved = s.ID, s.Created
+			}
+			if items = append(items, item); isRoot && i.Effective() != model.WantTerminated {
+				items = slices.Insert(items, first, Item{Kind: Instance, ID: i.ID, Name: i.Tags["Name"], Account: i.Account, Saved: item.Saved})
+			}
+		}
+	}
+	return items
+}
+
+// snapshotItems lists the snapshots of a repository that does not survive, and the images that need them.
+func snapshotItems(r store.Reader, repository string, survives map[string]bool) (items []Item) {
+	if repository == "" || survives[repository] {
+		return nil
+	}
+	lost := map[string]bool{}
+	for s := range store.Snapshots.List(r) {
+		if s.Usable() && s.Repository == repository {
+			lost[s.ID] = true
+			items = append(items, Item{Kind: Snapshot, ID: s.ID, Name: s.Tags["Name"], Account: s.Account})
+		}
+	}
+
+	for i := range store.Images.List(r) {
+		if i.Deregistered.IsZero() && slices.ContainsFunc(i.Snapshots(), func(id string) bool { return lost[id] }) {
+			items = append(items, Item{Kind: Image, ID: i.ID, Name: cmp.Or(i.Tags["Name"], i.Name), Account: i.Account})
+		}
+	}
+	return items
+}
+
+// serverItems lists the buckets and imported images that no other server has.
+func serverItems(r store.Reader, gone *model.Server) (items []Item) {
+	elsewhere := map[string]bool{"": true} // stores and digests
+	for s := range store.Servers.List(r) {
+		if s.ID != gone.ID {
+			elsewhere[s.BucketStore] = true
+			for _, digest := range s.Images {
+				elsewhere[digest] = true
+			}
+		}
+	}
+
+	for b := range store.Buckets.List(r) {
+		if b.Store == gone.BucketStore && !elsewhere[b.Store] {
+			items = append(items, inBackup(r, Item{Kind: Bucket, ID: b.Name, Account: b.Account}, func(x *model.Backup) bool {
+				archive, ok := x.Buckets[b.StableID()]
+				return ok && archive.Damage == ""
+			}))
+		}
+	}
+	for i := range store.Images.List(r) {
+		if i.Deregistered.IsZero() && slices.Contains(gone.Images, i.Digest) && !elsewhere[i.Digest] {
+			item := Item{Kind: Image, ID: i.ID, Name: i.Name, Account: i.Account}
+			items = append(items, inBackup(r, item, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) }))
+		}
+	}
+	return items
+}
+
+// inBackup adds the newest backup that holds an item.
+func inBackup(r store.Reader, item Item, holds func(*model.Backup) bool) Item {
+	plan := store.BackupPlans.Get(r, model.BackupPlanID)
+	for b := range store.Backups.List(r) {
+		ended := b.State == model.BackupComplete || b.State == model.BackupIncomplete
+		if ended && plan != nil && b.Repository == plan.Repository && b.Begun.After(item.Saved) && holds(b) {
+			item.Backup, item.Saved = b.ID, b.Begun
+		}
+	}
+	return item
+}

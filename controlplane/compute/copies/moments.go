@@ -1,0 +1,119 @@
+package copies
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Point is a snapshot that a volume can return to.
+type Point struct {
+	Volume   *model.Volume
+	Snapshot *model.Snapshot
+	// At is the last time at which the disk is known to have had this content. After a rollback, it is later than the snapshot.
+	At time.Time
+}
+
+// Ancestors returns the volumes that held a disk before v did, and that may still have snapshots.
+func Ancestors(r store.Reader, v *model.Volume) []string {
+	origin := legacyOrigin(v)
+	if origin == "" {
+		return v.Ancestors
+	}
+
+	// A backup's snapshot has the tags of its volume.
+	all := []string{origin}
+	for s := range store.Snapshots.By(r, "account", v.Account) {
+		if s.Tags[model.TagOrigin] == origin && s.Volume != v.ID && !slices.Contains(all, s.Volume) {
+			all = append(all, s.Volume)
+		}
+	}
+	return all
+}
+
+// legacyOrigin returns the tag of a volume that a rollback created before schema 13, which recorded nothing else.
+func legacyOrigin(v *model.Volume) string {
+	if !v.Filled.IsZero() {
+		return ""
+	}
+	return v.Tags[model.TagOrigin]
+}
+
+// Points returns the completed snapshots of a disk, whichever volume held the disk at the time.
+func Points(r store.Reader, v *model.Volume) (points []Point) {
+	filled := v.Filled
+	if legacyOrigin(v) != "" {
+		filled = v.Created
+	}
+	add := func(s *model.Snapshot, at time.Time) {
+		// A tag is the user's text, and must not lead to another account's snapshots.
+		if s != nil && s.State == model.SnapshotCompleted && (s.Volume == v.ID || s.ID == v.SnapshotID || s.Account == v.Account) {
+			points = append(points, Point{v, s, at})
+		}
+	}
+	if !filled.IsZero() {
+		add(store.Snapshots.Get(r, v.SnapshotID), filled)
+	}
+
+	for _, id := range append([]string{v.ID}, Ancestors(r, v)...) {
+		for s := range store.Snapshots.By(r, "volume", id) {
+			if (id == v.ID || s.Created.Before(v.Created)) && (s.ID != v.SnapshotID || filled.IsZero()) {
+				add(s, s.Created)
+			}
+		}
+	}
+	return points
+}
+
+// Moments groups the points of some volumes by a name of their snapshots. Groups that cover more volumes come first, and
+// then newer ones. A backup that has not been read back yet is the last choice.
+func Moments(r store.Reader, volumes []*model.Volume, name func(*model.Snapshot) string) [][]Point {
+	groups := map[string][]Point{}
+	for _, v := range volumes {
+		for _, p := range Points(r, v) {
+			key := name(p.Snapshot)
+			if slices.ContainsFunc(groups[key], func(other Point) bool { return other.Volume == v }) {
+				key = p.Snapshot.ID
+			}
+			groups[key] = append(groups[key], p)
+		}
+	}
+
+	finished := func(group []Point) int {
+		s := group[0].Snapshot
+		if b := store.Backups.Get(r, s.Backup); b != nil && b.Open() && s.Verified.IsZero() {
+			return 0
+		}
+		return 1
+	}
+	return slices.SortedFunc(maps.Values(groups), func(a, b []Point) int {
+		return cmp.Or(cmp.Compare(finished(b), finished(a)), cmp.Compare(len(b), len(a)), b[0].At.Compare(a[0].At), cmp.Compare(a[0].Snapshot.ID, b[0].Snapshot.ID))
+	})
+}
+
+// Choose returns a usable snapshot for each volume that has one. As many volumes as possible come from one moment.
+func Choose(r store.Reader, volumes []*model.Volume, usable func(*model.Snapshot) bool) map[string]*model.Snapshot {
+	chosen := map[string]*model.Snapshot{}
+	rest := slices.Clone(volumes)
+	for _, whole := range []bool{true, false} { // a moment with an unusable snapshot is better than nothing
+		for found := true; found; {
+			found = false
+			for _, moment := range Moments(r, rest, func(s *model.Snapshot) string { return cmp.Or(s.Moment, s.ID) }) {
+				good := slices.DeleteFunc(slices.Clone(moment), func(p Point) bool { return !usable(p.Snapshot) })
+				if found = len(good) == len(moment) || !whole && len(good) > 0; !found {
+					continue
+				}
+				for _, p := range good {
+					chosen[p.Volume.ID] = p.Snapshot
+				}
+				break
+			}
+			rest = slices.DeleteFunc(rest, func(v *model.Volume) bool { return chosen[v.ID] != nil })
+		}
+	}
+	return chosen
+}

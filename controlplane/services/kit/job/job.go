@@ -1,0 +1,250 @@
+// Package job runs operations that must not stop halfway. A job is a row with a list of steps, and the leader works through it,
+// so it survives restarts and needs no client. See DESIGN.md.
+package job
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/ids"
+)
+
+// Run is one attempt at a step. Its Call acts for the job's user, or for the account's root in an Undo.
+type Run struct {
+	*action.Call
+	Env *kit.Env
+	// Job is a copy of the row. A step may set its Result.
+	Job *model.Job
+}
+
+// Step is one step of a kind of job whose plan and record is a *D.
+//
+// Do and Undo run in one transaction with the record of their outcome. If they return an error, including that of Wait or
+// Trouble, nothing that they have changed is kept.
+type Step[D any] struct {
+	Name  string // stable, because a later release must continue the job
+	Title string // for people
+	Do    func(*D, *Run) error
+	Undo  func(*D, *Run) error // may be nil
+	// Cancelable says that the user may give the job up while this step waits.
+	Cancelable bool
+	// Final says that the job has taken effect when this step is reached. If it fails, nothing is undone.
+	Final bool
+}
+
+// Kind is a kind of job.
+type Kind struct {
+	name  string
+	steps map[string]Step[[]byte]
+}
+
+// Define returns a kind with the steps that its plans can choose from.
+func Define[D any](name string, steps ...Step[D]) *Kind {
+	untyped := func(typed func(*D, *Run) error) func(*[]byte, *Run) error {
+		return func(stored *[]byte, r *Run) (err error) {
+			data := new(D)
+			if err = json.Unmarshal(*stored, data); err != nil || typed == nil {
+				return err
+			}
+			if err = typed(data, r); err == nil {
+				*stored, err = json.Marshal(data)
+			}
+			return err
+		}
+	}
+
+	k := &Kind{name, map[string]Step[[]byte]{}}
+	for _, s := range steps {
+		k.steps[s.Name] = Step[[]byte]{s.Name, s.Title, untyped(s.Do), untyped(s.Undo), s.Cancelable, s.Final}
+	}
+	return k
+}
+
+// waiting is the error of a step that is to be tried again.
+type waiting struct {
+	why   string
+	limit time.Duration // zero is none
+}
+
+func (w *waiting) Error() string { return w.why }
+
+// Wait returns the error with which a step asks to be run again. The text is shown as its progress.
+func Wait(format string, args ...any) error { return &waiting{why: fmt.Sprintf(format, args...)} }
+
+// Trouble is Wait for something that is wrong but may pass. The step fails when it has been troubled for limit.
+func Trouble(limit time.Duration, format string, args ...any) error {
+	return &waiting{fmt.Sprintf(format, args...), limit}
+}
+
+// Plan is what a job is to do.
+type Plan struct {
+	Kind    *Kind
+	Subject string // the resource that it is about
+	Name    string
+	Locks   []string
+	Steps   []string
+	Data    any
+}
+
+// Engine runs jobs of some kinds.
+type Engine struct {
+	Env   *kit.Env
+	Kinds []*Kind
+}
+
+// The limits for each account.
+const (
+	maxActive = 32
+	maxKept   = 200
+)
+
+// kept is how long a job is listed after its end.
+const kept = 7 * 24 * time.Hour
+
+// principal is the service that acts for the user, as policies see it in aws:CalledVia.
+const principal = "jobs.mica"
+
+// WithToken returns the caller's job that began with a client token, or nil.
+func WithToken(c *action.Call, token string) *model.Job {
+	for j := range store.Jobs.By(c, "account", c.Account) {
+		if token != "" && j.Token == token && j.Region == c.Region && j.User == c.Identity.ARN() {
+			return j
+		}
+	}
+	return nil
+}
+
+// Admit returns an error if a plan cannot begin now, because of other jobs.
+func Admit(c *action.Call, p *Plan) error {
+	if !c.Knows(13) {
+		return store.ErrUpgrading
+	}
+	for _, lock := range p.Locks {
+		if other := store.Jobs.First(c, "lock", lock); other != nil {
+			return apierr.New("ConflictException", "The %s %s of %s is in progress. Try again when it has ended.", other.Kind, other.ID, other.Subject)
+		}
+	}
+	if active := len(slices.Collect(store.Jobs.By(c, "active", c.Account))); active >= maxActive {
+		return apierr.New("ServiceQuotaExceededException", "This account already runs %d jobs. Try again when one has ended.", active)
+	}
+	return nil
+}
+
+// Begin starts a job that acts with the caller's permissions.
+func (e *Engine) Begin(c *action.Call, p *Plan, token string) (*model.Job, error) {
+	if err := Admit(c, p); err != nil {
+		return nil, err
+	}
+	j := &model.Job{
+		ID: ids.New(ids.Job), Owned: c.Owner(), Kind: p.Kind.name, Name: p.Name, Subject: p.Subject, Locks: p.Locks,
+		User: c.Identity.ARN(), Token: token, Created: c.Now(), State: model.JobRunning,
+	}
+	for _, name := range p.Steps {
+		j.Steps = append(j.Steps, model.JobStep{Name: name})
+	}
+
+	var err error
+	if j.Data, err = json.Marshal(p.Data); err != nil {
+		return nil, err
+	}
+	if j.Delegation, err = e.Env.Delegate(c, principal, "", arnOf(j)); err != nil {
+		return nil, err
+	}
+	return j, errors.Join(forgetOldest(c), store.Jobs.Put(c.Tx, j))
+}
+
+func arnOf(j *model.Job) string { return j.ARNOf("jobs", "job/"+j.ID) }
+
+// forgetOldest makes room for one more job in the caller's account.
+func forgetOldest(c *action.Call) error {
+	ended := slices.DeleteFunc(slices.Collect(store.Jobs.By(c, "account", c.Account)), (*model.Job).Active)
+	if len(ended) < maxKept {
+		return nil
+	}
+	return store.Jobs.Delete(c.Tx, slices.MinFunc(ended, func(a, b *model.Job) int { return a.Ended.Compare(b.Ended) }).ID)
+}
+
+// current returns the index of the step that is to be done or undone next, or -1.
+func current(j *model.Job) int {
+	next := slices.IndexFunc(j.Steps, func(s model.JobStep) bool { return !s.Done })
+	if j.State != model.JobUndoing {
+		return next
+	}
+	if next < 0 {
+		next = len(j.Steps)
+	}
+	return next - 1
+}
+
+// step returns the definition of a job's step. A job of a later release waits for a server that knows it.
+func (e *Engine) step(j *model.Job, n int) Step[[]byte] {
+	for _, k := range e.Kinds {
+		if s, ok := k.steps[j.Steps[n].Name]; ok && k.name == j.Kind {
+			return s
+		}
+	}
+	unknown := func(*[]byte, *Run) error {
+		return Wait("this server does not know the step %s; upgrade it", j.Steps[n].Name)
+	}
+	return Step[[]byte]{Title: j.Steps[n].Name, Do: unknown, Undo: unknown}
+}
+
+// Progress describes what an active job is doing.
+func (e *Engine) Progress(j *model.Job) string {
+	n := current(j)
+	if n < 0 || !j.Active() {
+		return ""
+	}
+	text := e.step(j, n).Title
+	if j.State == model.JobUndoing {
+		text = "Undoing: " + text
+	}
+	if why := j.Steps[n].Waiting; why != "" {
+		text += ": " + why
+	}
+	return text
+}
+
+// Cancel gives up a job that is waiting, and undoes its steps. In a job that is being undone, it skips an undo that is stuck.
+func (e *Engine) Cancel(tx *store.Tx, j *model.Job) error {
+	next, n := clone(j), current(j)
+	switch {
+	case !j.Active() || n < 0:
+		return apierr.New("ConflictException", "The job %s has already ended.", j.ID)
+	case j.State == model.JobUndoing && j.Steps[n].Waiting != "":
+		next.Error += fmt.Sprintf("; the step %q was not undone: %s", e.step(j, n).Title, j.Steps[n].Waiting)
+		next.Steps[n] = model.JobStep{Name: j.Steps[n].Name}
+	case j.State == model.JobUndoing:
+		return nil
+	case e.step(j, n).Cancelable:
+		next.State, next.Error = model.JobUndoing, "it was canceled"
+	default:
+		return apierr.New("ConflictException", "The job %s cannot be canceled in its step %q.", j.ID, e.step(j, n).Title)
+	}
+	return save(tx, next)
+}
+
+func clone(j *model.Job) *model.Job {
+	next := *j
+	next.Steps = slices.Clone(j.Steps)
+	return &next
+}
+
+// save writes a job, and ends it if no step is left.
+func save(tx *store.Tx, j *model.Job) error {
+	switch {
+	case j.State == model.JobFailed, current(j) < 0 && j.State == model.JobUndoing:
+		j.State, j.Ended = model.JobFailed, tx.Now()
+	case current(j) < 0:
+		j.State, j.Ended = model.JobSucceeded, tx.Now()
+	}
+	return store.Jobs.Put(tx, j)
+}

@@ -1,0 +1,129 @@
+package job
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/failpoint"
+)
+
+// Loops returns the control loops that run the jobs and forget old ones.
+func (e *Engine) Loops() []reconcile.Loop {
+	return []reconcile.Loop{
+		{Name: "job", Keys: active, Hint: hint, Do: e.advance, Workers: 4, Rarely: 10},
+		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Rarely: 3600},
+	}
+}
+
+func active(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for j := range store.Jobs.List(v) {
+			if j.Active() && !yield(j.ID) {
+				return
+			}
+		}
+	}
+}
+
+func hint(_ store.View, w store.Write, hint func(string)) {
+	if _, j, ok := store.Jobs.In(w); ok && j != nil && j.Active() {
+		hint(j.ID)
+	}
+}
+
+func forget(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
+	for j := range store.Jobs.List(db.Stale()) {
+		if j.Active() || now.Sub(j.Ended) < kept {
+			continue
+		}
+		err := db.Update(ctx, store.Meta{Action: "ForgetJob", Actor: "control"}, func(tx *store.Tx) error { return store.Jobs.Delete(tx, j.ID) })
+		if err != nil {
+			return 0, err
+		}
+	}
+	return 0, nil
+}
+
+// advance attempts a job's next step. A transaction has no savepoints, so a second one records why the attempt did not succeed.
+func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
+	var tried *model.Job
+	var outcome error
+	meta := store.Meta{Action: "RunJob", Actor: id}
+	err := db.Update(ctx, meta, func(tx *store.Tx) error {
+		if tried = store.Jobs.Get(tx, id); tried == nil || !tried.Active() {
+			return nil
+		}
+		outcome = e.attempt(ctx, tx, clone(tried))
+		return outcome
+	})
+	if outcome == nil {
+		failpoint.Hit("job.step")
+		return 0, err
+	}
+
+	err = db.Update(ctx, meta, func(tx *store.Tx) error {
+		j := store.Jobs.Get(tx, id)
+		if j == nil || j.State != tried.State || current(j) != current(tried) { // it was canceled meanwhile
+			return nil
+		}
+		return e.record(tx, clone(j), outcome)
+	})
+	return min(max(now.Sub(tried.Created)/20, 50*time.Millisecond), 5*time.Second), err
+}
+
+// attempt does or undoes a job's next step, and records its success.
+func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job) error {
+	n := current(j)
+	do, who := e.step(j, n).Do, j.Delegation
+	if j.State == model.JobUndoing { // losing a permission must not leave a job half done (ADR 228)
+		do, who = e.step(j, n).Undo, model.Delegation{}
+	}
+	call, err := e.Env.ActFor(ctx, tx, j.Owned, who, arnOf(j))
+	if err != nil {
+		return err
+	}
+
+	if err := do(&j.Data, &Run{call, e.Env, j}); err != nil {
+		return err
+	}
+	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Done: j.State == model.JobRunning}
+	return save(tx, j)
+}
+
+// record notes that a job's step waits or has failed. It writes nothing if the row says that already.
+func (e *Engine) record(tx *store.Tx, j *model.Job, outcome error) error {
+	n := current(j)
+	step, before := &j.Steps[n], j.Steps[n]
+	why := outcome.Error()
+	if refusal, ok := outcome.(*apierr.Error); ok {
+		why = fmt.Sprintf("%s: %s", refusal.Code, refusal.Message)
+	}
+
+	w, waits := errors.AsType[*waiting](outcome)
+	switch {
+	case j.State == model.JobUndoing: // a failed undo is repeated until it works, or the user skips it
+	case waits && w.limit == 0:
+		step.Troubled = time.Time{}
+	case waits && step.Troubled.IsZero():
+		step.Troubled = tx.Now()
+	case waits && tx.Now().Sub(step.Troubled) < w.limit:
+	case e.step(j, n).Final:
+		j.State, j.Error = model.JobFailed, fmt.Sprintf("the %s has taken effect, but its step %q failed: %s", j.Kind, e.step(j, n).Title, why)
+		return save(tx, j)
+	default:
+		j.State, j.Error = model.JobUndoing, why
+		return save(tx, j)
+	}
+
+	if step.Waiting = why; *step == before {
+		return nil
+	}
+	return save(tx, j)
+}

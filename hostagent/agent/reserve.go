@@ -1,0 +1,66 @@
+package agent
+
+import (
+	"errors"
+	"os"
+	"slices"
+	"sync"
+	"syscall"
+
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Ending or moving a guest needs a little disk space, for the assignments and the boot's record. The reserve is a file that keeps
+// that space. It shrinks in small steps, because whatever has filled the disk takes all that is freed.
+const (
+	reserveSize = 32 << 20
+	reserveStep = 128 << 10
+)
+
+type reserve struct {
+	path string // empty on a simulated host
+	mu   sync.Mutex
+}
+
+// refill restores the reserve if the disk has room. Where the file system cannot allocate ahead, there is no reserve.
+func (r *reserve) refill(freeMiB int64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var stat syscall.Stat_t
+	whole := syscall.Stat(r.path, &stat) == nil && stat.Blocks*512 >= reserveSize // a copy of the file may be sparse
+	if whole || freeMiB<<20 < reserveSize+folderNeeds<<20 {
+		return
+	}
+	if f, err := os.OpenFile(r.path, os.O_WRONLY|os.O_CREATE, 0o600); err == nil {
+		_ = syscall.Fallocate(int(f.Fd()), 0, 0, reserveSize)
+		_ = f.Close()
+	}
+}
+
+// spend frees a step of the reserve if an error is that of a full disk, and reports whether to try again. Half of the reserve is
+// kept for work that makes room.
+func (r *reserve) spend(err error, makesRoom bool) bool {
+	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
+		return false
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	info, err := os.Stat(r.path)
+	if err != nil || info.Size() < reserveStep || !makesRoom && info.Size() <= reserveSize/2 {
+		return false
+	}
+	return os.Truncate(r.path, info.Size()-reserveStep) == nil
+}
+
+// leaves reports whether a boot is to end or to move away.
+func leaves(b *agentpb.Boot) bool {
+	return b.GetWant() != agentpb.Boot_WANT_RUNNING || b.GetTo() != nil || b == nil
+}
+
+// makesRoom reports whether an update ends, moves or deletes something.
+func makesRoom(u *agentpb.Update) bool {
+	return len(u.Del) > 0 || slices.ContainsFunc(u.Put, func(i *agentpb.Item) bool {
+		return i.GetBoot() != nil && leaves(i.GetBoot()) || i.GetVolume().GetDeleted() || i.GetVolume().GetTo() != "" || i.GetLine() != nil
+	})
+}

@@ -1,0 +1,225 @@
+package migrate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+	"net"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// streamRepository carries requests for the blobs of a repository, one at a time. A blob's bytes follow its response.
+const streamRepository = "repository"
+
+// blobRequest names a blob to read, or a folder to list.
+type blobRequest struct {
+	Get  string `json:"get,omitempty"`
+	List string `json:"list,omitempty"`
+}
+
+// serveRepository answers another host's requests until it closes the connection.
+func (m *Mover) serveRepository(ctx context.Context, id string, c net.Conn) error {
+	for {
+		var in blobRequest
+		if err := readFrame(c, &in); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+
+		out, blob, err := m.answer(ctx, id, in)
+		if out.Absent = errors.Is(err, repository.ErrNotFound); err != nil {
+			out.Error = err.Error()
+		}
+		if err := writeFrame(c, out); err != nil {
+			return err
+		}
+		if _, err := c.Write(blob); err != nil {
+			return err
+		}
+	}
+}
+
+func (m *Mover) answer(ctx context.Context, id string, in blobRequest) (out response, blob []byte, err error) {
+	if m.Repository == nil {
+		return out, nil, errors.New("this host has no repository")
+	}
+	blobs, err := m.Repository(ctx, id)
+	if err != nil {
+		return out, nil, err
+	}
+
+	if in.List == "" {
+		if blob, err = blobs.Get(ctx, in.Get); err != nil {
+			return out, nil, err
+		}
+		return response{Size: int64(len(blob))}, blob, nil
+	}
+	for name, err := range blobs.List(ctx, in.List) {
+		if err != nil {
+			return response{}, nil, err
+		}
+		out.Names = append(out.Names, name)
+	}
+	return out, nil, nil
+}
+
+// OpenRepository opens another host's repository for reading. Call done afterwards.
+func (m *Mover) OpenRepository(ctx context.Context, at *agentpb.PeerRepository) (r *repository.Repository, done func(), err error) {
+	remote := &remoteBlobs{peers: m.Peers, at: at}
+	if r, err = repository.Open(ctx, repository.ReadOnly(remote), at.Id); err != nil {
+		remote.close()
+		return nil, nil, err
+	}
+	return r, remote.close, nil
+}
+
+// remoteBlobs reads another host's repository. It implements only the methods of Blobs that ReadOnly passes on.
+type remoteBlobs struct {
+	repository.Blobs
+	peers Peers
+	at    *agentpb.PeerRepository
+
+	mu       sync.Mutex
+	idle     []net.Conn
+	answered bool
+	closed   bool
+}
+
+const (
+	// restartPatience is how long a read waits for an agent that has answered before, so that a long fetch survives its restart.
+	restartPatience = time.Minute
+	// blobLimit is how long the other host has for one answer. Its repository may be a bucket that retries.
+	blobLimit = 6 * time.Minute
+)
+
+// String implements repository.Blobs.
+func (r *remoteBlobs) String() string { return "the repository of host " + r.at.Host }
+
+// Get implements repository.Blobs.
+func (r *remoteBlobs) Get(ctx context.Context, name string) ([]byte, error) {
+	_, blob, err := r.ask(ctx, blobRequest{Get: name})
+	return blob, err
+}
+
+// List implements repository.Blobs.
+func (r *remoteBlobs) List(ctx context.Context, folder string) iter.Seq2[string, error] {
+	return func(yield func(string, error) bool) {
+		out, _, err := r.ask(ctx, blobRequest{List: folder})
+		if err != nil {
+			yield("", err)
+			return
+		}
+		for _, name := range out.Names {
+			if !yield(name, nil) {
+				return
+			}
+		}
+	}
+}
+
+// Folders implements repository.Blobs.
+func (r *remoteBlobs) Folders(context.Context) ([]string, error) {
+	return nil, errors.New("another host's repository cannot be listed")
+}
+
+// ask sends a request, and repeats it while the connection fails.
+func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte, error) {
+	for began := time.Now(); ; {
+		out, blob, err := r.exchange(ctx, in)
+		r.mu.Lock()
+		r.answered = r.answered || err == nil
+		patient := r.answered && time.Since(began) < restartPatience
+		r.mu.Unlock()
+
+		switch {
+		case err == nil && out.Absent:
+			return out, nil, repository.ErrNotFound
+		case err == nil && out.Error != "":
+			return out, nil, fmt.Errorf("%w: host %s reports: %s", repository.ErrAbsent, r.at.Host, out.Error)
+		case err == nil:
+			return out, blob, nil
+		case !patient:
+			return out, nil, fmt.Errorf("%w: connect to host %s at %s: %w", repository.ErrAbsent, r.at.Host, r.at.Address, err)
+		}
+
+		select {
+		case <-ctx.Done():
+			return out, nil, context.Cause(ctx)
+		case <-time.After(time.Second):
+		}
+	}
+}
+
+// exchange sends one request over an idle or a new connection.
+func (r *remoteBlobs) exchange(ctx context.Context, in blobRequest) (out response, blob []byte, err error) {
+	c, err := r.connect(ctx)
+	if err != nil {
+		return out, nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, blobLimit)
+	defer cancel()
+	keep := context.AfterFunc(ctx, func() { c.Close() })
+	defer func() { r.release(c, keep() && err == nil) }()
+
+	if err = writeFrame(c, in); err == nil {
+		err = readFrame(c, &out)
+	}
+	if err != nil {
+		return out, nil, err
+	}
+	if out.Size < 0 || out.Size > maxFrame {
+		return out, nil, fmt.Errorf("a blob of %d bytes is too large", out.Size)
+	}
+	blob = make([]byte, out.Size)
+	_, err = io.ReadFull(c, blob)
+	return out, blob, err
+}
+
+func (r *remoteBlobs) connect(ctx context.Context) (net.Conn, error) {
+	r.mu.Lock()
+	if last := len(r.idle) - 1; last >= 0 {
+		defer r.mu.Unlock()
+		c := r.idle[last]
+		r.idle = r.idle[:last]
+		return c, nil
+	}
+	r.mu.Unlock()
+
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	c, err := r.peers.Dial(ctx, r.at.Host, r.at.Address)
+	if err != nil {
+		return nil, err
+	}
+	if err := writeFrame(c, hello{Stream: streamRepository, Repository: r.at.Id}); err != nil {
+		c.Close()
+		return nil, err
+	}
+	return c, nil
+}
+
+func (r *remoteBlobs) release(c net.Conn, reusable bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if reusable && !r.closed {
+		r.idle = append(r.idle, c)
+	} else {
+		c.Close()
+	}
+}
+
+func (r *remoteBlobs) close() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, c := range r.idle {
+		c.Close()
+	}
+	r.idle, r.closed = nil, true
+}
