@@ -24,7 +24,7 @@ type mutant struct {
 	old, with  string
 }
 
-var mutants = slices.Concat(clusterMutants, iamMutants, s3Mutants, backupMutants, firewallMutants)
+var mutants = slices.Concat(clusterMutants, iamMutants, s3Mutants, backupMutants, lifetimeMutants, firewallMutants)
 
 // TestMutantsStillApply fails as soon as code that a mutant changes is moved or rewritten.
 func TestMutantsStillApply(t *testing.T) {

@@ -1,0 +1,115 @@
+package lifetime
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// expected is the model: what the owner is entitled to. It knows nothing about hosts or files.
+type expected struct {
+	instances  map[string]*instance // by name
+	detached   map[string]*disk     // by name
+	snapshots  map[string]*snapshot // by name
+	backupsOn  bool
+	lastBackup string // the newest complete one
+}
+
+// The devices of an instance's disks.
+const rootDevice = "/dev/xvda"
+
+var dataDevices = []string{"/dev/sdf", "/dev/sdg"}
+
+// The states that the model tells apart.
+const (
+	running = "running"
+	stopped = "stopped"
+)
+
+type instance struct {
+	name, id string
+	state    string
+	uefi     bool
+	// hibernates says that it was launched with hibernation, and so with an encrypted root volume.
+	hibernates bool
+	disks      map[string]*disk // by device
+
+	tpm    string // empty until it was first seen
+	memory string // that the next look must find; empty if the guest may have booted again
+	// backups are the moments of the complete backups that contain it.
+	backups []moment
+}
+
+// disk is what the owner thinks of as one disk, whatever volumes have held it.
+type disk struct {
+	volume  string
+	sizeGiB int
+	history []version // the last one is current
+	// saved is the time of the newest complete backup that has the disk. The disk must never return to before it.
+	saved time.Time
+}
+
+// data is a disk's content, and for a root disk also the UEFI variable.
+type data struct {
+	Content
+	variable string
+}
+
+type version struct {
+	data
+	since time.Time
+}
+
+func newDisk(from data, sizeGiB int) *disk {
+	return &disk{sizeGiB: sizeGiB, history: []version{{from, time.Now()}}}
+}
+
+func (d *disk) now() data { return d.history[len(d.history)-1].data }
+
+func (d *disk) set(to data) { d.history = append(d.history, version{to, time.Now()}) }
+
+// at returns what the disk held at a time.
+func (d *disk) at(t time.Time) data {
+	found := d.history[0]
+	for _, v := range d.history {
+		if !v.since.After(t) {
+			found = v
+		}
+	}
+	return found.data
+}
+
+// moment is an instance's disks at one time.
+type moment struct {
+	id    string // of the image or the backup
+	disks map[string]savedDisk
+}
+
+type savedDisk struct {
+	of *disk
+	data
+	sizeGiB int
+}
+
+func (i *instance) moment(id string) moment {
+	m := moment{id, map[string]savedDisk{}}
+	for device, d := range i.disks {
+		m.disks[device] = savedDisk{d, d.now(), d.sizeGiB}
+	}
+	return m
+}
+
+// snapshot is an instance snapshot or an image.
+type snapshot struct {
+	moment
+	of      *instance
+	isImage bool // `aws ec2 create-image` made it, and not `mica snapshot`
+}
+
+// sorted returns the values of a map in the order of their keys, so that a seed always chooses the same.
+func sorted[V any](m map[string]V) (out []V) {
+	for _, key := range slices.Sorted(maps.Keys(m)) {
+		out = append(out, m[key])
+	}
+	return out
+}

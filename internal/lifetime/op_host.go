@@ -1,0 +1,318 @@
+package lifetime
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/compute/retire"
+)
+
+// host returns the name of the host that a word names. Otherwise it skips the step.
+func (o *Owner) host(word string) string {
+	name := o.machine(word)
+	skipUnless(name != "" && name != Server)
+	return name
+}
+
+// leavesAHost skips a step that empties a host while its fault cordons the only other host.
+func (o *Owner) leavesAHost(emptied string) {
+	skipUnless(o.step.Fault != cordon || len(o.hosts) > 2 || o.machine(o.step.Machine) == emptied)
+}
+
+func (o *Owner) admin(route string) error { return o.w.Admin(o.ctx, route, nil, nil) }
+
+// migrate moves a running or stopped instance. It must also work from a full disk, because it is how an owner makes room.
+func (o *Owner) migrate(args []string) func() {
+	i := o.instanceIn(args[0])
+	from := o.hostOf(i)
+	skipUnless(from != "")
+	o.leavesAHost(from)
+	o.awaitLoaded(i)
+
+	return func() {
+		fromFull := o.step.Fault == Full && o.machine(o.step.Machine) == from
+		err := o.admin("POST /v1/instances/" + i.id + "/migrate")
+		if fromFull {
+			o.must(err)
+		} else if !o.worked(err) {
+			return
+		}
+
+		moved := func() { o.await(func() string { return o.moving(i) }) }
+		if fromFull {
+			o.despiteFullDisk("the migration", moved)
+		} else {
+			moved()
+		}
+		if o.hostOf(i) == from && (fromFull || !o.disturbed) {
+			o.fail(Usable, "%s did not leave %s", i.name, from)
+		}
+	}
+}
+
+// awaitLoaded waits until a running instance's volumes no longer need their snapshots, which a migration requires.
+func (o *Owner) awaitLoaded(i *instance) {
+	o.await(func() string {
+		for _, d := range i.disks {
+			var out struct {
+				Progress []int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
+			}
+			o.must(o.w.EC2(o.ctx, "DescribeVolumeStatus", &out, "VolumeId.1", d.volume))
+			if i.state == running && len(out.Progress) > 0 && out.Progress[0] < 100 {
+				return d.volume + " is loading"
+			}
+		}
+		return ""
+	})
+}
+
+// moving says why an instance has not arrived, or returns "".
+func (o *Owner) moving(i *instance) string {
+	var e adminapi.Explanation
+	if err := o.w.Admin(o.ctx, "GET /v1/instances/"+i.id, nil, &e); err != nil {
+		return err.Error()
+	}
+	for _, b := range e.Boots {
+		if b.Incoming() {
+			return i.name + " is migrating"
+		}
+	}
+	if e.Volume.From != "" {
+		return "the root volume of " + i.name + " is being copied"
+	}
+	return ""
+}
+
+// awaitHost waits until a host's details satisfy a condition.
+func (o *Owner) awaitHost(name, what string, done func(adminapi.HostDetail) bool) {
+	o.await(func() string {
+		var h adminapi.HostDetail
+		if err := o.w.Admin(o.ctx, "GET /v1/hosts/"+name, nil, &h); err != nil || !done(h) {
+			return fmt.Sprintf("%s is not %s (%v)", name, what, err)
+		}
+		return ""
+	})
+}
+
+func (o *Owner) drain(args []string) func() {
+	h := o.host(args[0])
+	o.leavesAHost(h)
+	return func() {
+		o.must(o.admin("POST /v1/hosts/" + h + "/drain"))
+		o.awaitHost(h, "empty", func(d adminapi.HostDetail) bool { return d.Guests == 0 })
+		o.settle()
+		o.must(o.admin("POST /v1/hosts/" + h + "/uncordon"))
+	}
+}
+
+// retire replaces a healthy host with a new machine. Nothing may be lost.
+func (o *Owner) retire(args []string) func() {
+	h := o.host(args[0])
+	skipUnless(o.step.Fault != cordon)
+	return func() {
+		o.must(o.admin("POST /v1/hosts/" + h + "/retire"))
+		o.await(func() string {
+			var left retire.Status
+			if err := o.w.Admin(o.ctx, "GET /v1/hosts/"+h+"/retire", nil, &left); err != nil || !left.Done {
+				return fmt.Sprintf("%s is not empty: %+v %v", h, left, err)
+			}
+			return ""
+		})
+		o.settle()
+		o.must(o.admin("DELETE /v1/hosts/" + h))
+		o.w.Wipe(h)
+		o.replace(h)
+	}
+}
+
+// replace puts a new machine in the place of a host that was removed and wiped.
+func (o *Owner) replace(h string) {
+	o.w.Install(h, false)
+	o.awaitHost(h, "ready", o.isReady)
+}
+
+func (o *Owner) isReady(d adminapi.HostDetail) bool {
+	return d.Up && d.Repository != "" && (!o.backupsOn || d.RepositoryPlace == o.w.BackupPlace())
+}
+
+// lose destroys a host, removes it as lost, and adds a new machine.
+func (o *Owner) lose(args []string) func() {
+	h := o.host(args[0])
+	return func() {
+		o.w.Wipe(h)
+		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
+		o.accept("GET /v1/hosts/"+h+"/removal?lost=true", "DELETE /v1/hosts/"+h+"?lost=true")
+		o.replace(h)
+	}
+}
+
+// reinstall erases a host, which then joins with its old ID.
+func (o *Owner) reinstall(args []string) func() {
+	h := o.host(args[0])
+	return func() {
+		ran := slices.DeleteFunc(sorted(o.instances), func(i *instance) bool { return i.state != running || o.hostOf(i) != h })
+		var shown adminapi.HostDetail
+		o.must(o.w.Admin(o.ctx, "GET /v1/hosts/"+h, nil, &shown))
+		o.forgetSnapshots(shown.Only)
+		o.w.Wipe(h)
+		o.w.Install(h, true)
+		o.disturbed = true
+		time.Sleep(20 * time.Second)
+		o.awaitHost(h, "ready", o.isReady)
+
+		// Until the owner acts, no guest may have a wrong disk, and no backup may replace the good backups.
+		for _, i := range ran {
+			if _, err := o.w.Firmware(i.id); err == nil {
+				i.memory = ""
+				o.fail(KeepsData, "%s runs without its disks: %s", i.name, o.compare(i))
+			}
+			o.await(func() string {
+				var out struct {
+					Status string `xml:"instanceStatusSet>item>instanceStatus>status"`
+				}
+				if o.must(o.w.EC2(o.ctx, "DescribeInstanceStatus", &out, "InstanceId.1", i.id)); out.Status != "" && out.Status != "impaired" {
+					return i.name + " has no guest, but its status is " + out.Status
+				}
+				if have := o.look().instances[i.id]; have.State != stopped || !strings.Contains(have.Reason, "mica host restore") {
+					return i.name + " is " + have.State + ": " + have.Reason
+				}
+				return ""
+			})
+			i.state, i.memory = stopped, ""
+		}
+		if o.backupsOn {
+			began := time.Now()
+			for range backupsKept {
+				o.worked(o.admin("POST /v1/backups/now"))
+			}
+			o.learnBackups(began)
+		}
+
+		o.accept("GET /v1/hosts/"+h+"/restore", "POST /v1/hosts/"+h+"/restore")
+	}
+}
+
+// accept previews a destructive command, runs it, and applies to the model what it has named.
+func (o *Owner) accept(preview, command string) {
+	var named, done adminapi.HostChange
+	o.must(o.w.Admin(o.ctx, preview, nil, &named))
+	o.must(o.w.Admin(o.ctx, command, nil, &done))
+	if !reflect.DeepEqual(named.Loss, done.Loss) {
+		o.fail(NamesFirst, "the preview named %+v, but the command reports %+v", named.Loss, done.Loss)
+	}
+
+	items := map[string]copies.Item{}
+	for _, item := range done.Loss {
+		o.logf("named: %+v", item)
+		items[item.ID] = item
+	}
+	o.forgetSnapshots(done.Loss)
+	for name, d := range o.detached {
+		if !o.acceptVolume(d, items) {
+			delete(o.detached, name)
+		}
+	}
+	for _, i := range sorted(o.instances) {
+		o.acceptInstance(i, items)
+	}
+}
+
+// forgetSnapshots removes from the model the snapshots that Mica has named as lost with a host.
+func (o *Owner) forgetSnapshots(named []copies.Item) {
+	for name, s := range o.snapshots {
+		if !slices.ContainsFunc(named, func(item copies.Item) bool { return item.ID == s.id }) {
+			continue
+		}
+		if o.backupsOn {
+			o.fail(KeepsData, "the snapshot %s is lost, although backups are on", name)
+		}
+		delete(o.snapshots, name)
+	}
+}
+
+func (o *Owner) acceptInstance(i *instance, items map[string]copies.Item) {
+	together := o.savedTogether(i)
+	var times []time.Time
+	for device, d := range i.disks {
+		if item := items[d.volume]; item.Snapshot != "" {
+			times, i.memory = append(times, item.Saved), ""
+		}
+		if o.acceptVolume(d, items) {
+			continue
+		}
+		if delete(i.disks, device); device == rootDevice {
+			if _, named := items[i.id]; !named {
+				o.fail(NamesFirst, "the root volume of %s is lost, but the instance was not named", i.name)
+			}
+			defer o.forget(i)
+		} else if _, restored := items[i.id]; restored {
+			i.state = stopped
+		}
+	}
+	if together && len(slices.CompactFunc(times, time.Time.Equal)) > 1 {
+		o.fail(KeepsData, "the volumes of %s return to different times: %v", i.name, times)
+	}
+}
+
+// savedTogether reports whether the newest complete backup has all disks that an instance has now.
+func (o *Owner) savedTogether(i *instance) bool {
+	for _, m := range i.backups {
+		all := m.id == o.lastBackup
+		for device, d := range i.disks {
+			all = all && m.disks[device].of == d
+		}
+		if all {
+			return true
+		}
+	}
+	return false
+}
+
+// acceptVolume applies what the owner was told about a disk, and reports whether the disk still exists.
+func (o *Owner) acceptVolume(d *disk, items map[string]copies.Item) bool {
+	item, named := items[d.volume]
+	switch {
+	case !named:
+		return true
+	case item.Snapshot == "" && !d.saved.IsZero():
+		o.fail(KeepsData, "%s is lost, although a complete backup has it", d.volume)
+	case item.Snapshot == "":
+		return false
+	}
+	d.set(d.at(item.Saved))
+	d.sizeGiB = 1
+	return true
+}
+
+func (o *Owner) readdress(args []string) func() {
+	h := o.host(args[0])
+	return func() {
+		o.w.Readdress(h)
+		time.Sleep(time.Minute)
+	}
+}
+
+// powerCut turns all machines off, and on again.
+func (o *Owner) powerCut([]string) func() {
+	return func() {
+		var powerOn []func()
+		for _, machine := range append([]string{Server}, o.hosts...) {
+			powerOn = append(powerOn, o.w.Begin(Power, machine))
+		}
+		time.Sleep(shortOutage)
+		for _, on := range slices.Backward(powerOn) {
+			on()
+		}
+		for _, i := range o.instances {
+			if i.state == running {
+				i.memory = ""
+			}
+		}
+		time.Sleep(15 * time.Second)
+	}
+}

@@ -1,0 +1,217 @@
+package lifetime
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+)
+
+func (o *Owner) snapshotNamed(name string) *snapshot {
+	skipUnless(o.snapshots[name] != nil)
+	return o.snapshots[name]
+}
+
+func (o *Owner) snapshot(args []string) func() {
+	i := o.instanceIn(args[0])
+	skipUnless(o.snapshots[args[1]] == nil)
+	return func() {
+		if id, err := o.client().Create(o.ctx, i.id, args[1]); o.worked(err) {
+			o.awaitImage(args[1], &snapshot{moment: i.moment(id), of: i})
+		}
+	}
+}
+
+func (o *Owner) image(args []string) func() {
+	i := o.instanceIn(args[0])
+	skipUnless(o.snapshots[args[1]] == nil)
+	return func() {
+		var out struct {
+			ID string `xml:"imageId"`
+		}
+		if o.worked(o.w.EC2(o.ctx, "CreateImage", &out, "InstanceId", i.id, "Name", "image-"+args[1], "NoReboot", "true")) {
+			o.awaitImage(args[1], &snapshot{moment: i.moment(out.ID), of: i, isImage: true})
+		}
+	}
+}
+
+// awaitImage adds a snapshot to the model once it is available.
+func (o *Owner) awaitImage(name string, s *snapshot) {
+	var state string
+	o.await(func() string {
+		l, err := o.list()
+		if state = l.images[s.id].State; err != nil || state == "pending" {
+			return s.id + " is pending"
+		}
+		return ""
+	})
+	if state == "available" {
+		o.snapshots[name] = s
+	} else {
+		o.worked(fmt.Errorf("the snapshot %s is %s", name, state))
+	}
+}
+
+func (o *Owner) deleteSnapshot(args []string) func() {
+	s := o.snapshotNamed(args[0])
+	return func() {
+		o.must(o.ec2("DeregisterImage", "ImageId", s.id, "DeleteAssociatedSnapshots", "true"))
+		delete(o.snapshots, args[0])
+	}
+}
+
+// copyOf returns the model of a new instance that has the disks of a moment.
+func copyOf(name string, of *instance, m moment) *instance {
+	i := &instance{name: name, uefi: of.uefi, disks: map[string]*disk{}}
+	for device, saved := range m.disks {
+		i.disks[device] = newDisk(saved.data, saved.sizeGiB)
+	}
+	return i
+}
+
+func (o *Owner) launchFrom(args []string) func() {
+	s := o.snapshotNamed(args[0])
+	skipUnless(o.instances[args[1]] == nil)
+	return func() { o.run(copyOf(args[1], s.of, s.moment), s.id) }
+}
+
+func (o *Owner) clone(args []string) func() {
+	source := o.instanceIn(args[0])
+	skipUnless(o.instances[args[1]] == nil)
+	return func() {
+		var id string
+		err := o.patiently(func(ctx context.Context) error {
+			plan, err := o.client().PlanClone(ctx, source.id, "", args[1])
+			if err != nil {
+				return err
+			}
+			done, err := o.client().Run(ctx, plan)
+			if err == nil {
+				id = done.Result
+			}
+			return err
+		})
+		if o.worked(err) {
+			copied := copyOf(args[1], source, source.moment(""))
+			copied.hibernates = source.hibernates
+			o.adopt(copied, id)
+		}
+	}
+}
+
+// snapshotOfLiving returns an instance snapshot whose instance exists and is not hibernated.
+func (o *Owner) snapshotOfLiving(name string) (*snapshot, *instance) {
+	s := o.snapshotNamed(name)
+	skipUnless(!s.isImage && o.instances[s.of.name] == s.of && !o.hibernated(s.of))
+	return s, s.of
+}
+
+func (o *Owner) rollback(args []string) func() {
+	s, i := o.snapshotOfLiving(args[0])
+	return func() {
+		err := o.patiently(func(ctx context.Context) error {
+			plan, err := o.client().PlanRollback(ctx, i.id, s.id)
+			if err != nil {
+				return err
+			}
+			_, err = o.client().Run(ctx, plan)
+			return err
+		})
+		if i.memory = ""; o.worked(err) {
+			o.returnTo(i, s.moment)
+			o.startsWithoutRepository(i)
+		}
+	}
+}
+
+// startsWithoutRepository checks that a rollback which has succeeded no longer needs its snapshot. The old disks are gone by then.
+func (o *Owner) startsWithoutRepository(i *instance) {
+	if o.step.Fault != NoRepository || i.state != stopped {
+		return
+	}
+	o.change(i, running, "StartInstances")
+	if have := o.look().instances[i.id]; have.State != running {
+		o.fail(KeepsData, "the old disks of %s were deleted, and it does not start from the new ones: %s", i.name, have.Reason)
+	}
+}
+
+// returnTo does to the model what a rollback does. A disk of the moment returns to its device of then. If the instance no
+// longer has the disk, it gets a new one. An unrelated disk at that device is detached.
+func (o *Owner) returnTo(i *instance, m moment) {
+	rest := maps.Clone(i.disks)
+	for _, device := range slices.Sorted(maps.Keys(m.disks)) {
+		saved, found := m.disks[device], false
+		for at, d := range rest {
+			if d == saved.of {
+				found = true
+				delete(rest, at)
+				if i.disks[at] == d {
+					delete(i.disks, at)
+				}
+			}
+		}
+		d := saved.of
+		if !found { // later rollbacks to the same moment treat the new disk as the old one
+			d = newDisk(saved.data, saved.sizeGiB)
+			o.succeed(i, saved.of, d)
+		}
+		d.set(saved.data)
+		i.disks[device] = d
+	}
+
+	for device, d := range rest {
+		if i.disks[device] != d {
+			o.detached[fmt.Sprintf("v%d-%s", len(o.Played), device[len(device)-1:])] = d
+		}
+	}
+}
+
+// succeed makes a new disk stand for an old one in the moments of an instance.
+func (o *Owner) succeed(i *instance, old, next *disk) {
+	moments := slices.Clone(i.backups)
+	for _, s := range o.snapshots {
+		if s.of == i {
+			moments = append(moments, s.moment)
+		}
+	}
+	for _, m := range moments {
+		for device, saved := range m.disks {
+			if saved.of == old {
+				saved.of = next
+				m.disks[device] = saved
+			}
+		}
+	}
+}
+
+// replaceRoot restores only the root volume, through EC2's own action.
+func (o *Owner) replaceRoot(args []string) func() {
+	s, i := o.snapshotOfLiving(args[0])
+	skipUnless(i.state == running)
+	return func() {
+		var task struct {
+			ID string `xml:"replaceRootVolumeTask>replaceRootVolumeTaskId"`
+		}
+		if !o.worked(o.w.EC2(o.ctx, "CreateReplaceRootVolumeTask", &task, "InstanceId", i.id, "ImageId", s.id, "DeleteReplacedRootVolume", "true")) {
+			return
+		}
+
+		var out struct {
+			State string `xml:"replaceRootVolumeTaskSet>item>taskState"`
+		}
+		o.await(func() string {
+			err := o.w.EC2(o.ctx, "DescribeReplaceRootVolumeTasks", &out, "ReplaceRootVolumeTaskId.1", task.ID)
+			if err != nil || out.State != "succeeded" && out.State != "failed" {
+				return "the replacement of the root volume is " + out.State
+			}
+			return ""
+		})
+		if i.memory = ""; out.State == "failed" {
+			o.worked(fmt.Errorf("the replacement of the root volume of %s failed", i.name))
+			return
+		}
+		root := i.disks[rootDevice]
+		root.set(s.disks[rootDevice].data)
+		root.sizeGiB = s.disks[rootDevice].sizeGiB
+	}
+}

@@ -1,0 +1,126 @@
+package lifetime
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+)
+
+// operation is something that an owner does or suffers.
+type operation struct {
+	// args names the required arguments: an INSTANCE, SNAPSHOT, VOLUME or HOST that exists, or one of them after NEW-.
+	args    string
+	options []string
+	// weight is how often seeds choose it.
+	weight int
+	// calm operations are never disturbed, usually because they are failures themselves.
+	calm bool
+	// do skips the step if it does not apply. Otherwise it returns the operation, which runs after the step's fault was arranged.
+	do func(o *Owner, args []string) func()
+}
+
+// operations is the vocabulary of scripts. A feature that touches stored data adds its operations here.
+var operations map[string]operation
+
+func init() { // the functions refer to the table
+	operations = map[string]operation{
+		"launch":    {args: "NEW-INSTANCE", options: []string{"data", "uefi", "encrypted"}, weight: 8, do: (*Owner).launch},
+		"write":     {args: "INSTANCE", weight: 22, calm: true, do: (*Owner).write},
+		"stop":      {args: "INSTANCE", weight: 6, do: (*Owner).stop},
+		"hibernate": {args: "INSTANCE", weight: 4, do: (*Owner).hibernate},
+		"start":     {args: "INSTANCE", weight: 12, do: (*Owner).start},
+		"terminate": {args: "INSTANCE", weight: 1, do: (*Owner).terminate},
+
+		"resize":        {args: "INSTANCE", options: []string{"data"}, weight: 2, do: (*Owner).resize},
+		"create-volume": {args: "NEW-VOLUME", options: []string{"encrypted"}, weight: 1, calm: true, do: (*Owner).createVolume},
+		"attach":        {args: "INSTANCE VOLUME", weight: 5, do: (*Owner).attach},
+		"detach":        {args: "INSTANCE NEW-VOLUME", weight: 3, do: (*Owner).detach},
+
+		"snapshot":        {args: "INSTANCE NEW-SNAPSHOT", weight: 7, do: (*Owner).snapshot},
+		"image":           {args: "INSTANCE NEW-SNAPSHOT", weight: 2, do: (*Owner).image},
+		"delete-snapshot": {args: "SNAPSHOT", weight: 2, do: (*Owner).deleteSnapshot},
+		"launch-from":     {args: "SNAPSHOT NEW-INSTANCE", weight: 3, do: (*Owner).launchFrom},
+		"rollback":        {args: "SNAPSHOT", weight: 8, do: (*Owner).rollback},
+		"replace-root":    {args: "SNAPSHOT", weight: 2, do: (*Owner).replaceRoot},
+		"clone":           {args: "INSTANCE NEW-INSTANCE", weight: 3, do: (*Owner).clone},
+
+		"backup":  {weight: 5, do: (*Owner).backUp},
+		"restore": {args: "INSTANCE", weight: 6, do: (*Owner).restore},
+
+		"migrate":   {args: "INSTANCE", weight: 7, do: (*Owner).migrate},
+		"drain":     {args: "HOST", weight: 2, do: (*Owner).drain},
+		"retire":    {args: "HOST", weight: 2, do: (*Owner).retire},
+		"lose":      {args: "HOST", weight: 2, calm: true, do: (*Owner).lose},
+		"reinstall": {args: "HOST", weight: 2, calm: true, do: (*Owner).reinstall},
+		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
+		"power-cut": {weight: 1, calm: true, do: (*Owner).powerCut},
+	}
+}
+
+// population limits how many instances, snapshots and detached volumes seeds create, so that steps meet the same ones.
+const population = 3
+
+// PlaySeed plays steps that follow from a seed and the model, and then audits the cloud.
+func (o *Owner) PlaySeed(seed uint64, steps int) error {
+	rng := rand.New(rand.NewPCG(seed, 0))
+	var names []string
+	for _, name := range slices.Sorted(maps.Keys(operations)) {
+		names = append(names, slices.Repeat([]string{name}, operations[name].weight)...)
+	}
+
+	for len(o.Played) < steps {
+		if step, ok := o.choose(rng, pick(rng, names)); ok {
+			if err := o.Do(step); err != nil {
+				return err
+			}
+		}
+	}
+	return o.Audit()
+}
+
+func pick[T any](rng *rand.Rand, from []T) T { return from[rng.IntN(len(from))] }
+
+// choose returns a step of an operation, unless its subjects do not exist.
+func (o *Owner) choose(rng *rand.Rand, name string) (s Step, ok bool) {
+	existing := map[string][]string{
+		"INSTANCE": slices.Sorted(maps.Keys(o.instances)), "SNAPSHOT": slices.Sorted(maps.Keys(o.snapshots)),
+		"VOLUME": slices.Sorted(maps.Keys(o.detached)), "HOST": slices.Clone(o.hosts),
+	}
+	for _, i := range existing["INSTANCE"] { // unlike h1, this keeps its meaning when a script is shrunk
+		existing["HOST"] = append(existing["HOST"], "@"+i, "@"+i)
+	}
+
+	op := operations[name]
+	s.Op = name
+	for _, arg := range strings.Fields(op.args) {
+		kind, isNew := strings.CutPrefix(arg, "NEW-")
+		switch have := existing[kind]; {
+		case isNew && len(have) < population:
+			s.Args = append(s.Args, fmt.Sprint(strings.ToLower(kind[:1]), len(o.Played)+1))
+		case !isNew && len(have) > 0:
+			s.Args = append(s.Args, pick(rng, have))
+		default:
+			return s, false
+		}
+	}
+	for _, option := range op.options {
+		if rng.IntN(2) == 0 {
+			s.Args = append(s.Args, option)
+		}
+	}
+
+	if op.calm || rng.IntN(3) != 0 {
+		return s, true
+	}
+	s.Fault, s.Machine = pick(rng, faults), pick(rng, existing["HOST"])
+	if s.Fault == Power || s.Fault == Kill || s.Fault == Cut {
+		s.After = time.Duration(1+rng.IntN(1+rng.IntN(40))) * 100 * time.Millisecond
+		if rng.IntN(4) == 0 {
+			s.Machine = Server
+		}
+	}
+	return s, true
+}

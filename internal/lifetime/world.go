@@ -1,0 +1,88 @@
+// Package lifetime checks that instances keep their data through any sequence of operations and failures. A script is a
+// list of things that an owner does or suffers. A small model knows what every disk must contain. See DESIGN.md.
+package lifetime
+
+import (
+	"context"
+	"time"
+)
+
+// World is a cloud that scripts run in.
+type World interface {
+	API
+	Guests
+	Machines
+}
+
+// API is how the owner reaches the cloud. Refusals wrap an *apierr.Error.
+type API interface {
+	// EC2 calls an action and decodes its XML response. Parameters are names and values in turn.
+	EC2(ctx context.Context, action string, out any, params ...string) error
+	// Jobs calls an action of the service "jobs". In and out are JSON.
+	Jobs(ctx context.Context, action string, in map[string]any, out any) error
+	// Admin calls a route of the operator's API, such as "GET /v1/hosts". In and out are JSON, and may be nil.
+	Admin(ctx context.Context, route string, in, out any) error
+	// Image returns an image that boots, with or without UEFI and a TPM. Its slots are empty.
+	Image(uefi bool) string
+}
+
+// Slots is how many places of each disk a script writes to. Each is in a different block of a snapshot.
+const Slots = 2
+
+// Content is the text in each slot of a disk.
+type Content [Slots]string
+
+// Guests acts inside running guests.
+type Guests interface {
+	// Write writes a slot of a volume, and flushes it.
+	Write(instance, volume string, slot int, text string) error
+	// Read returns a volume's content and size.
+	Read(instance, volume string) (c Content, sizeGiB int, err error)
+	// SetVariable sets a UEFI variable.
+	SetVariable(instance, value string) error
+	// Firmware returns what a guest has besides its disks.
+	Firmware(instance string) (Firmware, error)
+}
+
+// Firmware is a guest's state outside its disks. TPM and Variable are empty without UEFI.
+type Firmware struct {
+	TPM      string // identifies the TPM
+	Variable string // as SetVariable wrote it
+	Memory   string // identifies the boot, across migrations and hibernation
+}
+
+// Machines causes failures. Hosts are named h1, h2 and so on.
+type Machines interface {
+	// Begin starts a fault on a host, or on the machine "server", and returns the function that ends it.
+	Begin(f Fault, machine string) (end func())
+	// Wipe turns a host off and erases its disks.
+	Wipe(host string)
+	// Install starts a wiped host. It joins with its old ID, or as a new host.
+	Install(host string, sameID bool)
+	// Readdress gives a running host another address.
+	Readdress(host string)
+	// BackupPlace returns a directory that all hosts have, and that survives them.
+	BackupPlace() string
+	// Stores reports whether any repository that still exists has a snapshot.
+	Stores(snapshot string) bool
+	// MostRepeated returns the warning that any machine has logged most often in one minute since the last call.
+	MostRepeated() (message string, times int)
+}
+
+// Fault is a failure that ends.
+type Fault string
+
+// The faults.
+const (
+	Power        Fault = "power"         // the machine is off
+	Kill         Fault = "kill"          // its agent or server is killed
+	Cut          Fault = "cut"           // it reaches no other machine
+	Full         Fault = "full"          // its disk is full, also for root
+	NoRepository Fault = "no-repository" // the disk with its snapshots is not mounted
+)
+
+// Server is the name of the server's machine.
+const Server = "server"
+
+// patience is how long anything may take to settle. It is longer than Mica's longest deadline.
+const patience = 40 * time.Minute

@@ -1,0 +1,24 @@
+package mutanttest
+
+import (
+	"testing"
+
+	"github.com/micacloud/mica/internal/testkit"
+)
+
+var lifetimeMutants = []mutant{
+	{"only the host knows that a launch's root volume was written", "controlplane/compute/dispatch/assign.go",
+		"Exists: copies.Written(a.r, v)", `Exists: v.Attachment != "" && v.Made`},
+	{"backups are found by volume ID", "controlplane/compute/copies/moments.go",
+		"(s.Volume == v.ID || s.ID == v.SnapshotID || s.Account == v.Account)", "s.Volume == v.ID"},
+	{"a restored volume gets no TPM state", "imagestore/restore.go",
+		"if b, ok := files[name]; ok {", "if b, ok := files[name]; ok && name != FileTPM {"},
+	{"a rollback does not read its snapshot first", "controlplane/services/jobs/rollback.go",
+		"var waiting error\n\tfor _, w := range p.Swaps {", "var waiting error\n\tfor _, w := range p.Swaps[:0] {"},
+}
+
+func TestMutantsOfStoredData(t *testing.T) {
+	testkit.Long(t, testkit.GroupMutants)
+	testkit.NeedRoot(t)
+	buildMutants(t, "internal/lifetime").mustFind(t, lifetimeMutants, "TestScripts")
+}
