@@ -179,6 +179,10 @@ func TestBackupsSurviveUpgrade(t *testing.T) {
 	})
 	testkit.Wait(t, patience, "the policy to become the plan", func() bool { return !m.list().Upgrading })
 	after := m.list()
+	testkit.Wait(t, patience, "the backup that may have begun with the plan", func() bool {
+		after = m.list()
+		return !slices.ContainsFunc(after.Snapshots, func(x backup.SnapshotView) bool { return x.State == "pending" })
+	})
 	if after.Keep != 3 || after.At != next.Format("15:04") || m.mica("backup", "key") != key {
 		t.Errorf("the upgrade changed the key or the settings: %+v", after.Settings)
 	}
