@@ -109,14 +109,20 @@ func (o *Owner) snapshotOfLiving(name string) (*snapshot, *instance) {
 func (o *Owner) rollback(args []string) func() {
 	s, i := o.snapshotOfLiving(args[0])
 	return func() {
+		unread := false
 		err := o.patiently(func(ctx context.Context) error {
 			plan, err := o.client().PlanRollback(ctx, i.id, s.id)
 			if err != nil {
 				return err
 			}
-			_, err = o.client().Run(ctx, plan)
+			if _, err = o.client().Run(ctx, plan); err == nil {
+				unread = o.rootIsLoading(ctx, i)
+			}
 			return err
 		})
+		if unread {
+			o.fail(KeepsData, "the rollback of %s has deleted the old disks before it has read the snapshot", i.name)
+		}
 		if i.memory = ""; o.worked(err) {
 			o.returnTo(i, s.moment)
 			o.startsWithoutRepository(i)
@@ -214,4 +220,22 @@ func (o *Owner) replaceRoot(args []string) func() {
 		root.set(s.disks[rootDevice].data)
 		root.sizeGiB = s.disks[rootDevice].sizeGiB
 	}
+}
+
+// rootIsLoading reports whether an instance's root volume still needs its snapshot. It is false if the server does not answer.
+func (o *Owner) rootIsLoading(ctx context.Context, i *instance) bool {
+	var root struct {
+		ID string `xml:"volumeSet>item>volumeId"`
+	}
+	err := o.w.EC2(ctx, "DescribeVolumes", &root,
+		"Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", i.id, "Filter.2.Name", "attachment.device", "Filter.2.Value.1", rootDevice)
+	if err != nil || root.ID == "" {
+		return false
+	}
+
+	var status struct {
+		Progress *int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
+	}
+	err = o.w.EC2(ctx, "DescribeVolumeStatus", &status, "VolumeId.1", root.ID)
+	return err == nil && status.Progress != nil && *status.Progress < 100
 }
