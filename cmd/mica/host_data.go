@@ -44,11 +44,9 @@ func describeCopy(i copies.Item) string {
 	return fmt.Sprintf("%s: returns to %s (%s)", what, saved, i.Snapshot)
 }
 
+// printLoss lists what a server has named. An empty list proves nothing: an older server names nothing, and servers record their
+// buckets only from schema 13.
 func printLoss(w io.Writer, heading string, loss []copies.Item) {
-	if len(loss) == 0 {
-		fmt.Fprintf(w, "%s No data is lost.\n", heading)
-		return
-	}
 	fmt.Fprintln(w, heading)
 	for _, i := range loss {
 		fmt.Fprintln(w, "  "+describeCopy(i))
