@@ -39,7 +39,7 @@ func DeleteVolume(tx *store.Tx, v *model.Volume) error {
 	return discardVolume(tx, v)
 }
 
-// DiscardUnused is DeleteVolume for a volume that has nothing of its owner's, and so does not go to the recycle bin.
+// DiscardUnused deletes a volume that its owner has not used. Unlike DeleteVolume, it bypasses the recycle bin.
 func DiscardUnused(tx *store.Tx, v *model.Volume) error {
 	if v.Instance != "" || v.State == model.VolumeDeleting {
 		return nil
