@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -60,8 +61,9 @@ func describeProgress(p backup.Progress) string {
 	case p.Done && p.From == "":
 		return "No restore is running."
 	case p.Done:
-		return fmt.Sprintf("Restored %s from %s. Missing: %d.",
+		done := fmt.Sprintf("Restored %s from %s. Missing: %d.",
 			withBuckets(p.Buckets, counted(p.Volumes, "volume"), counted(p.Instances, "instance"), counted(p.Images, "image")), p.From, len(p.Missing))
+		return strings.Join(append([]string{done}, p.Notes...), "\n  ")
 	}
 	text := fmt.Sprintf("Still to restore: %s.",
 		withBuckets(p.BucketsLeft, counted(p.VolumesLeft, "volume"), counted(p.InstancesLeft, "instance"), counted(p.ImagesLeft, "image")))

@@ -26,6 +26,7 @@ import (
 type cloudRestore struct {
 	key, from, at                                    string
 	list, dryRun, quick, partial, trial, stopped, up bool
+	keepHosts                                        bool
 
 	cmd   *cobra.Command
 	cfg   *daemon.Config
@@ -41,6 +42,7 @@ func backupRestoreCommand() *cobra.Command {
 			"instances that were running. With --up, this command does that too.\n\n" +
 			"With --cluster-listen, the data directory is prepared for `mica server`. Hosts and other servers then join\n" +
 			"with new tokens.\n\n" +
+			"With --keep-hosts, only the server is restored. The hosts reconnect and keep their guests and volumes.\n\n" +
 			"The command fails if anything cannot be restored. It also accepts the flags of `mica up`.",
 		Example: "  mica backup restore /mnt/backup/mica --key @backup.key --dry-run\n" +
 			"  mica backup restore /mnt/backup/mica --key @backup.key --up",
@@ -62,6 +64,9 @@ func backupRestoreCommand() *cobra.Command {
 	f.BoolVar(&r.trial, "trial", false, "restore as a trial: the restored cloud never writes to the repository")
 	f.BoolVar(&r.stopped, "stopped", false, "leave all instances stopped")
 	f.BoolVar(&r.up, "up", false, "also run the cloud until the restore finishes, then exit; instances keep running")
+	f.BoolVar(&r.keepHosts, "keep-hosts", false, "restore only the server; surviving hosts keep their guests and their newest data")
+	c.MarkFlagsMutuallyExclusive("keep-hosts", "trial")
+	c.MarkFlagsMutuallyExclusive("keep-hosts", "stopped")
 	return c
 }
 
@@ -82,7 +87,7 @@ func parseBackupTime(text string) (time.Time, error) {
 }
 
 func (r *cloudRestore) source(place string) (*backup.Source, error) {
-	src := &backup.Source{Call: snapshot.Caller{}.Call, From: r.from, Quick: r.quick, Open: r.open}
+	src := &backup.Source{Call: snapshot.Caller{}.Call, From: r.from, Quick: r.quick, KeepHosts: r.keepHosts, Open: r.open}
 	text, err := daemon.SecretText("key", r.key)
 	if err != nil {
 		return nil, err
@@ -183,7 +188,19 @@ func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
 		t.AppendRow(table.Row{v.Volume, v.Instance, v.Zone, fmt.Sprintf("%d GiB", v.SizeGiB), v.Snapshot, utc(v.Made)})
 		zones[v.Zone] = true
 	}
-	t.Render()
+	var hosts []string
+	for h := range store.Hosts.List(p.DB().Stale()) {
+		hosts = append(hosts, h.Name)
+	}
+	slices.Sort(hosts)
+	if p.KeepHosts {
+		fmt.Fprintf(out, "These hosts keep their guests and volumes: %s. Other changes after that time are lost.\n", strings.Join(hosts, ", "))
+	} else {
+		t.Render()
+	}
+	if len(hosts) > 0 && !p.KeepHosts && !r.trial {
+		fmt.Fprintf(out, "Every volume returns to the time above. If a host has survived (%s), add --keep-hosts to keep its newer data.\n", strings.Join(hosts, ", "))
+	}
 	if len(zones) > 1 {
 		p.Warnings = append(p.Warnings, "the volumes are in several zones, and each zone needs a host: "+strings.Join(slices.Sorted(maps.Keys(zones)), ", "))
 	}
@@ -212,7 +229,10 @@ func (r *cloudRestore) printPlan(p *backup.RestorePlan) {
 func (r *cloudRestore) printNextSteps() {
 	start := "mica up --data-dir " + r.cfg.DataDir
 	if r.asCluster() {
-		start = fmt.Sprintf("mica server --data-dir %s --cluster-listen %s, and join hosts with new tokens", r.cfg.DataDir, r.cfg.ClusterListen)
+		start = fmt.Sprintf("mica server --data-dir %s --cluster-listen %s", r.cfg.DataDir, r.cfg.ClusterListen)
+	}
+	if r.asCluster() && !r.keepHosts {
+		start += ", and join hosts with new tokens"
 	}
 	fmt.Fprintf(r.cmd.OutOrStdout(), "%s is prepared. Start it: %s\nThen run `mica backup progress --wait` to "+
 		"follow the restore.\n", r.cfg.DataDir, start)

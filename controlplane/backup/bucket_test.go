@@ -1,8 +1,6 @@
 package backup
 
 import (
-	"bytes"
-	"context"
 	"crypto/rand"
 	"errors"
 	"io"
@@ -28,35 +26,14 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// realStore talks to a real engine from outside the simulation, whose time an open socket would stop.
+// realStore is a real engine that can be down, and counts reads.
 type realStore struct {
-	*objects.Router
-	calls chan func()
-	done  chan struct{}
+	*objectstest.Outside
 	down  atomic.Bool
 	reads atomic.Int32
 }
 
-func newRealStore(t *testing.T) *realStore {
-	s := &realStore{Router: objectstest.New(t, objects.Location{}), calls: make(chan func()), done: make(chan struct{})}
-	t.Cleanup(func() { close(s.calls) })
-	go func() {
-		for call := range s.calls {
-			call()
-			s.done <- struct{}{}
-		}
-	}()
-	return s
-}
-
-func buffered(body io.ReadCloser) (io.ReadCloser, error) {
-	if body == nil {
-		return nil, nil
-	}
-	defer body.Close()
-	content, err := io.ReadAll(body)
-	return io.NopCloser(bytes.NewReader(content)), err
-}
+func newRealStore(t *testing.T) *realStore { return &realStore{Outside: objectstest.NewOutside(t)} }
 
 func (s *realStore) Send(id string, r *http.Request) (resp *http.Response, err error) {
 	if s.down.Load() {
@@ -65,16 +42,7 @@ func (s *realStore) Send(id string, r *http.Request) (resp *http.Response, err e
 	if ticket, _ := objects.ParseTicket(r.Header.Get(objects.HeaderTicket)); ticket.Operation == "GetObject" {
 		s.reads.Add(1)
 	}
-	if r.Body, err = buffered(r.Body); err != nil {
-		return nil, err
-	}
-	s.calls <- func() {
-		if resp, err = s.Router.Send(id, r.WithContext(context.Background())); err == nil {
-			resp.Body, err = buffered(resp.Body)
-		}
-	}
-	<-s.done
-	return resp, err
+	return s.Outside.Send(id, r)
 }
 
 // withBucket runs a test with the bucket "data", whose object "a" is "first". spare is an unused store.
@@ -188,6 +156,23 @@ func TestBucketsInASurvivingStore(t *testing.T) {
 		trial.put("a", "only in the trial")
 		n, _ := c.restoredInto(own, c.source(), RestoreOptions{})
 		n.wantObject("a", "newer")
+	})
+}
+
+// The removal of the only server with a bucket leaves the bucket without a store.
+func TestBucketOfARemovedServer(t *testing.T) {
+	withBucket(t, func(t *testing.T, c *cloud, own, _ *realStore) {
+		c.on(Settings{})
+		c.put("a", "newer")
+		c.must(own.Erase())
+		c.change(func(tx *store.Tx) error {
+			return edit(tx, store.Buckets, "data", func(b *model.Bucket) { b.ID, b.Store = b.StableID(), "" })
+		})
+		c.pass(time.Minute)
+		c.wantObject("a", "first")
+		if b := c.backUp(); b.State != model.BackupComplete || !c.Progress().Done {
+			t.Errorf("the next backup is %s, and the progress %+v", b.State, c.Progress())
+		}
 	})
 }
 

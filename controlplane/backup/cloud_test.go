@@ -168,7 +168,8 @@ func (c *cloud) addHost(zone string) string {
 	c.places[id] = p
 	c.change(func(tx *store.Tx) error {
 		return store.Hosts.Put(tx, &model.Host{
-			ID: id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: 64, MemoryMiB: 65536, Disks: 26, Up: true, UpChanged: tx.Now(),
+			Registered: tx.Now(),
+			ID:         id, Name: id, Region: region, Zone: zone, Arch: "x86_64", VCPUs: 64, MemoryMiB: 65536, Disks: 26, Up: true, UpChanged: tx.Now(),
 			Repository: r.ID, Features: []string{model.FeatureBackups, model.FeatureBucketBackups},
 		})
 	})
@@ -452,4 +453,10 @@ func (c *cloud) wantDisks(want map[string][]byte) {
 	if len(c.disks) != len(want) {
 		c.t.Errorf("%d volumes have content, want %d", len(c.disks), len(want))
 	}
+}
+
+// Connected implements Hosts.
+func (c *cloud) Connected(host string) bool {
+	h := store.Hosts.Get(c.db.Stale(), host)
+	return h != nil && h.Up
 }

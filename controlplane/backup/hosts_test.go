@@ -11,6 +11,8 @@ import (
 
 type disconnected struct{}
 
+func (disconnected) Connected(string) bool { return false }
+
 func (disconnected) Command(context.Context, string, *agentpb.Command) (*agentpb.Reply, error) {
 	return nil, dispatch.ErrNoHost
 }

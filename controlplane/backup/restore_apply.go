@@ -33,30 +33,15 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		p.noteSnapshots,
 		p.noteBackups,
 	}
-	stop := map[string]string{}
+	if p.KeepHosts {
+		steps = append(steps, keepHosts(v, o)...)
+	} else {
+		steps = append(steps, p.loseHosts(v, o)...)
+	}
 	for _, i := range p.Instances {
-		if stop[i.ID] = i.stop; o.Stopped {
-			stop[i.ID] = cmp.Or(i.stop, "the operator restored the cloud with its instances stopped")
-		}
 		if p.Whole(i) {
 			whole++
 		}
-	}
-	for i := range store.Instances.List(v) {
-		steps = append(steps, func(tx *store.Tx) error { return lifecycle.LoseGuest(tx, i.ID, stop[i.ID]) })
-	}
-	from := map[string]string{}
-	for _, x := range p.Volumes {
-		from[x.Volume] = x.Snapshot
-	}
-	for x := range store.Volumes.List(v) {
-		steps = append(steps, func(tx *store.Tx) error { return p.restoreVolume(tx, x.ID, from[x.ID]) })
-	}
-	for h := range store.Hosts.List(v) {
-		steps = append(steps, func(tx *store.Tx) error { return lifecycle.ForgetHost(tx, h.ID) })
-	}
-	for m := range store.Memberships.List(v) {
-		steps = append(steps, func(tx *store.Tx) error { return o.ShutOut(tx, m.ID) })
 	}
 	steps = append(steps, cancelCommands(v)...)
 	steps = append(steps, func(tx *store.Tx) error { return p.notePlan(tx, o, whole) })
@@ -75,6 +60,33 @@ func (p *RestorePlan) Apply(ctx context.Context, o RestoreOptions) error {
 		}
 	}
 	return nil
+}
+
+// loseHosts returns the steps that end all boots, give the volumes their snapshots, and remove all machines.
+func (p *RestorePlan) loseHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
+	stop := map[string]string{}
+	for _, i := range p.Instances {
+		if stop[i.ID] = i.stop; o.Stopped {
+			stop[i.ID] = cmp.Or(i.stop, "the operator restored the cloud with its instances stopped")
+		}
+	}
+	for i := range store.Instances.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return lifecycle.LoseGuest(tx, i.ID, stop[i.ID]) })
+	}
+	from := map[string]string{}
+	for _, x := range p.Volumes {
+		from[x.Volume] = x.Snapshot
+	}
+	for x := range store.Volumes.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return p.restoreVolume(tx, x.ID, from[x.ID]) })
+	}
+	for h := range store.Hosts.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return lifecycle.ForgetHost(tx, h.ID) })
+	}
+	for m := range store.Memberships.List(v) {
+		steps = append(steps, func(tx *store.Tx) error { return o.ShutOut(tx, m.ID) })
+	}
+	return steps
 }
 
 // takeLaterRows brings the snapshots and backups of the newest state into an older one. They share blocks with the

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -76,6 +77,9 @@ func (p *RestorePlan) noteBuckets(tx *store.Tx, trial bool) error {
 
 // restoreBuckets creates and fills the buckets of a restored cloud.
 func (s *Service) restoreBuckets(ctx context.Context) (err error) {
+	if err := s.replaceLostBuckets(ctx); err != nil {
+		return err
+	}
 	p := Plan(s.DB.Stale())
 	if p == nil || len(p.Restore.BucketsLeft) == 0 {
 		return nil
@@ -99,6 +103,47 @@ func (s *Service) restoreBuckets(ctx context.Context) (err error) {
 		}))
 	}
 	return err
+}
+
+// replaceLostBuckets creates the buckets again whose only server was removed. They are then filled from their latest backups.
+func (s *Service) replaceLostBuckets(ctx context.Context) error {
+	for lost := range store.Buckets.List(s.DB.Stale()) {
+		if lost.Store != "" {
+			continue
+		}
+		own, err := s.Objects.NewStore()
+		if err != nil {
+			return fmt.Errorf("create the store for buckets: %w", err)
+		}
+		id, next := lost.StableID(), *lost
+		next.ID, next.Store = own+"-"+id, own
+		to := archive.Target{Bucket: objects.Bucket{Bucket: &next, Stores: s.Objects}}
+		if err = to.Create(ctx); err == nil && next.Versioning != "" {
+			err = to.SetVersioning(ctx, next.Versioning)
+		}
+		if err != nil {
+			return fmt.Errorf("bucket %s: %w", lost.Name, err)
+		}
+
+		err = s.update(ctx, "RestoreBucket", func(tx *store.Tx) error {
+			if now := store.Buckets.Get(tx, lost.Name); now == nil || now.ID != lost.ID {
+				return nil
+			}
+			if b := copies.BucketBackup(tx, lost); b != nil {
+				err := edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {
+					p.Restore.BucketStore, p.Restore.BucketsLeft = own, with(p.Restore.BucketsLeft, id, b.Buckets[id])
+				})
+				if err != nil {
+					return err
+				}
+			}
+			return edit(tx, store.Buckets, lost.Name, func(b *model.Bucket) { b.ID, b.Store = next.ID, own })
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // chooseStore assigns all buckets to this server's store, which changes nothing if that is the surviving one. A new

@@ -36,12 +36,15 @@ type Source struct {
 	At   time.Time
 	// Quick checks that blocks exist, and does not read them.
 	Quick bool
+	// KeepHosts restores only what the servers had. Hosts keep their guests and volumes.
+	KeepHosts bool
 }
 
 // RestorePlan says what a restore brings back.
 type RestorePlan struct {
 	State      backupkey.StateName
 	Repository string
+	KeepHosts  bool // Volumes and Instances are then empty
 	Volumes    []RestoredVolume
 	Instances  []RestoredInstance
 	Images     []string                      // digests
@@ -101,18 +104,24 @@ func (s *Source) Plan(ctx context.Context) (*RestorePlan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &RestorePlan{Repository: found.Id, place: s.Place, found: found, newest: states[0].Name, damage: map[string]string{}, reason: map[string]string{}}
+	p := &RestorePlan{Repository: found.Id, KeepHosts: s.KeepHosts, place: s.Place, found: found, newest: states[0].Name, damage: map[string]string{}, reason: map[string]string{}}
 	x := &planner{Source: s, RestorePlan: p, r: repository{call: s.Call, place: s.Place, id: found.Id}}
 	if err := x.chooseState(ctx, states); err != nil {
 		return nil, err
 	}
 	x.v = p.saved.DB.Stale()
-	for _, step := range []func(context.Context) error{x.chooseSnapshots, x.checkOtherSnapshots, x.checkImages, x.chooseArchives} {
+	steps := []func(context.Context) error{x.checkOtherSnapshots, x.checkImages, x.chooseArchives}
+	if !s.KeepHosts {
+		steps = slices.Insert(steps, 0, x.chooseSnapshots)
+	}
+	for _, step := range steps {
 		if err := step(ctx); err != nil {
 			return nil, err
 		}
 	}
-	x.listInstances()
+	if !s.KeepHosts {
+		x.listInstances()
+	}
 	return p, nil
 }
 
@@ -167,7 +176,7 @@ func (x *planner) chooseState(ctx context.Context, states []backupkey.StateName)
 func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 	absent := 0
 	for s := range store.Snapshots.List(x.v) {
-		if _, done := x.damage[s.ID]; done || s.State != model.SnapshotCompleted {
+		if _, done := x.damage[s.ID]; done || s.State != model.SnapshotCompleted || x.onAKeptHost(s) {
 			continue
 		}
 		damage, err := x.inspect(ctx, s, true)
@@ -190,6 +199,12 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.
+func (x *planner) onAKeptHost(s *model.Snapshot) bool {
+	p := Plan(x.v)
+	return x.Source.KeepHosts && p != nil && s.Repository != p.Repository
 }
 
 func (x *planner) checkImages(ctx context.Context) error {

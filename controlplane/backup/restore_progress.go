@@ -26,6 +26,8 @@ type Progress struct {
 	BucketsLeft   int      `json:"buckets_left"`
 	Waiting       []string `json:"waiting,omitempty"` // why something does not advance
 	Missing       []string `json:"missing,omitempty"` // what does not come back
+	HostsLeft     int      `json:"hosts_left"`        // kept hosts that have not connected, or lack volumes
+	Notes         []string `json:"notes,omitempty"`   // what the operator should do afterwards
 	Done          bool     `json:"done"`
 }
 
@@ -45,9 +47,14 @@ func (s *Service) Progress() Progress {
 		}
 		out.VolumesLeft++
 	}
+	if x.From != "" {
+		out.Notes = newerThanTheState(v)
+	}
 	if x.Running() {
+		hosts := s.awaitedHosts(v, &plan)
+		out.HostsLeft, out.Waiting = len(hosts), append(out.Waiting, hosts...)
 		for h := range store.Hosts.List(v) {
-			if err := s.hostTrouble(&plan, h); err != nil && !errors.Is(err, errNotYetThere) {
+			if err := s.hostTrouble(&plan, h); err != nil && !errors.Is(err, errNotYetThere) && (h.Up || !isKept(&plan, h)) {
 				out.Waiting = append(out.Waiting, err.Error())
 			}
 		}
@@ -56,7 +63,7 @@ func (s *Service) Progress() Progress {
 	s.mu.Lock()
 	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"], s.waiting["buckets"])
 	s.mu.Unlock()
-	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft+out.BucketsLeft == 0
+	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft+out.BucketsLeft+out.HostsLeft == 0
 	return out
 }
 

@@ -65,7 +65,7 @@ func restoring(r store.Reader, steps ...model.VolumeRestore) (out []*model.Volum
 // zone for use.
 func (r *restorer) setAside(ctx context.Context, p *model.BackupPlan) error {
 	for _, h := range capable(r.DB.Stale(), p.Repository) {
-		if r.checked[h.ID] || h.Repository != p.Repository {
+		if !r.mustCheck(p, h) {
 			continue
 		}
 		var volumes []string
@@ -109,7 +109,11 @@ func (r *restorer) setAside(ctx context.Context, p *model.BackupPlan) error {
 func (r *restorer) unchecked(tx *store.Tx) bool {
 	p := Plan(tx)
 	return p != nil && p.Restore.Running() &&
-		slices.ContainsFunc(capable(tx, p.Repository), func(h *model.Host) bool { return h.Repository == p.Repository && !r.checked[h.ID] })
+		slices.ContainsFunc(capable(tx, p.Repository), func(h *model.Host) bool { return r.mustCheck(p, h) })
+}
+
+func (r *restorer) mustCheck(p *model.BackupPlan, h *model.Host) bool {
+	return h.Repository == p.Repository && !r.checked[h.ID] && !isKept(p, h)
 }
 
 // awaiting returns the instances that ran and have no host yet.

@@ -31,6 +31,7 @@ const schema = 7
 // Hosts sends a command to a host's agent and waits for the reply.
 type Hosts interface {
 	Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
+	Connected(host string) bool
 }
 
 // Service is the backups of one cloud. Set all exported fields before use.
@@ -55,7 +56,7 @@ type Service struct {
 	FetchImage func(ctx context.Context, p *model.BackupPlan, key backupkey.Key, digest string) error
 
 	moving  longlock.Mutex // is held while hosts are told about the repository
-	saving  sync.Mutex     // is held while an hourly state is saved
+	saving  longlock.Mutex // is held while an hourly state is saved
 	copying sync.Mutex
 
 	mu      sync.Mutex
@@ -75,7 +76,7 @@ func (s *Service) Run(ctx context.Context) {
 		{"upgrade", s.upgrade, 30 * time.Second},
 		{"hosts", s.tellHosts, 30 * time.Second},
 		{"backup", (&runner{Service: s}).step, 30 * time.Second},
-		{"state", s.saveDue, 30 * time.Second},
+		{"state", (&saver{Service: s}).step, 30 * time.Second},
 		{"verification", s.verifyDue, time.Hour},
 		{"copy", s.copyDue, time.Hour},
 		{"restore", (&restorer{Service: s}).step, 5 * time.Second},

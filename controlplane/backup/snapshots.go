@@ -49,7 +49,7 @@ func (r *runner) snapshotVolumes(ctx context.Context, p *model.BackupPlan, id st
 		err := r.beginMoment(ctx, p, id, volumes)
 		if blocked, ok := errors.AsType[blockedError](err); !ok && err != nil {
 			return false, err
-		} else if ok && r.waitedEnough(volumes[0]) {
+		} else if ok && (slices.ContainsFunc(volumes, isMissing) || r.waitedEnough(volumes[0])) {
 			a := attempt{BackupFailure: model.BackupFailure{Tries: maxTries, Reason: blocked.Error()}}
 			for _, v := range volumes {
 				a.volumes = append(a.volumes, v.ID)
@@ -81,6 +81,9 @@ func (r *runner) snapshotVolumes(ctx context.Context, p *model.BackupPlan, id st
 	}
 	return busy || len(uncovered(r.DB.Stale(), id)) > 0, err
 }
+
+// isMissing reports whether a volume needs the operator, so that a backup gains nothing by waiting for it.
+func isMissing(v *model.Volume) bool { return v.Missing }
 
 // uncovered returns the volumes that a backup still has to attempt, those of one instance together.
 func uncovered(r store.Reader, id string) map[string][]*model.Volume {

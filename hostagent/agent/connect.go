@@ -48,7 +48,7 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 	for from := time.Now(); ctx.Err() == nil; {
 		l, err := a.seek(ctx, but)
 		if err == nil {
-			a.removed = false
+			a.removed.Store(false)
 			return l
 		}
 		if ctx.Err() != nil {
@@ -68,10 +68,10 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 func (a *Agent) refused(err error, away time.Duration) time.Duration {
 	if a.cfg.Removed != nil {
 		if advice := a.cfg.Removed(err); advice != "" {
-			if !a.removed {
+			if !a.removed.Swap(true) {
 				a.cfg.Log.Error(advice, "host_id", a.cfg.HostID, "err", err)
 			}
-			a.removed = true
+			a.serverAnswered()
 			return whenRemoved/2 + rand.N(whenRemoved/2)
 		}
 	}
@@ -170,6 +170,9 @@ func (a *Agent) hello(ctx context.Context, server string) told {
 	first, err := a.greet(own, l)
 	inTime := late.Stop()
 	if err == nil && first.GetWelcome() != nil {
+		err = a.setAsideObsolete(ctx, first.GetWelcome().SetAside)
+	}
+	if err == nil && first.GetWelcome() != nil {
 		if err = a.trusts(first.GetWelcome().History); err != nil {
 			err = fmt.Errorf("this host refuses to follow the server: %w", err)
 		}
@@ -208,7 +211,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		HostId: c.HostID, Name: c.Name, Zone: c.Zone, Region: c.Region, Arch: c.Arch, Vcpus: int32(c.VCPUs), MemoryMib: c.MemoryMiB,
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: c.Storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
-		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true,
+		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
 		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)
@@ -239,6 +242,17 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 	hello.Features = featuresOfArch(c.Arch, hello.Features)
 	if err := l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Hello{Hello: hello}}); err != nil {
 		return nil, err
+	}
+	if first, err = l.stream.Recv(); !first.GetSendInventory() {
+		return first, err
+	}
+
+	inventory, err := a.inventory()
+	if err == nil {
+		err = l.stream.Send(&agentpb.FromAgent{Kind: &agentpb.FromAgent_Inventory{Inventory: inventory}})
+	}
+	if err != nil {
+		return nil, fmt.Errorf("send the inventory: %w", err)
 	}
 	return l.stream.Recv()
 }

@@ -61,6 +61,9 @@ func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 		}
 		return nil, failure
 	case codes.PermissionDenied, codes.Unimplemented:
+		if key := a.keys.get(id); key != nil && a.keptGuestNeeds(id) { // the servers know neither the guest nor its key
+			return key, nil
+		}
 		a.keys.put(id, nil)
 		return nil, fmt.Errorf("data key of %s: %w", id, err)
 	}

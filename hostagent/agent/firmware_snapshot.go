@@ -37,7 +37,7 @@ func (v localVolumes) variablesOfSnapshot(ctx context.Context, b *agentpb.Boot, 
 		return false, nil
 	}
 	files, err := v.a.snapshots.filesOf(ctx, want)
-	if errors.Is(err, repository.ErrNotFound) || errors.Is(err, os.ErrNotExist) { // the snapshot was deleted
+	if !want.Loading && (errors.Is(err, repository.ErrNotFound) || errors.Is(err, os.ErrNotExist)) { // the snapshot was deleted
 		return false, nil
 	}
 	if err != nil {

@@ -24,17 +24,25 @@ func Follow(dataDir string) error {
 	return atomicfile.Write(filepath.Join(dir, followFile), nil, 0o600)
 }
 
+func (a *Agent) followPath() string { return filepath.Join(a.cfg.DataDir, "agent", followFile) }
+
+// toldToFollow reports whether Follow was called, and no server has welcomed this host since.
+func (a *Agent) toldToFollow() bool {
+	_, err := os.Stat(a.followPath())
+	return err == nil
+}
+
 // trusts returns nil if this host may follow a server with that history.
 func (a *Agent) trusts(h *agentpb.History) error {
 	err := a.set.Knows(h)
-	path := filepath.Join(a.cfg.DataDir, "agent", followFile)
+	path := a.followPath()
 	if err == nil {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) { // it was for this one
 			return err
 		}
 		return nil
 	}
-	if _, missing := os.Stat(path); missing != nil {
+	if !a.toldToFollow() {
 		return fmt.Errorf("%w. Recover the server's Raft log, or restore a backup with `mica cluster restore`. "+
 			"To accept the server's current state, run `mica host follow --data-dir %s` on this host", err, a.cfg.DataDir)
 	}

@@ -54,6 +54,7 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	defer bulk.close()
 	a.reports.reset() // a new session hears everything
 	a.lease.reset()
+	a.serverAnswered()
 	sent, found := make(chan error, 1), make(chan *link, 1)
 	go func() {
 		defer cancel()

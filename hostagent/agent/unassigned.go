@@ -22,10 +22,10 @@ func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	}
 	a.set.Each("boot/", func(i *agentpb.Item) {
 		if b := i.GetBoot(); i.Kept {
-			g := &agentpb.KeptGuest{Boot: b, Volume: a.set.Volume(b.RootVolume), Phase: a.reports.phase(b.InstanceId, b.Epoch)}
+			g := &agentpb.KeptGuest{Boot: b, Volume: a.withProgress(a.set.Volume(b.RootVolume)), Phase: a.reports.phase(b.InstanceId, b.Epoch)}
 			for _, d := range b.Disks {
 				if v := a.set.Volume(d.VolumeId); v != nil {
-					g.Disks = append(g.Disks, v)
+					g.Disks = append(g.Disks, a.withProgress(v))
 				}
 			}
 			out.Guests = append(out.Guests, g)
@@ -61,4 +61,12 @@ func (a *Agent) forgetKept(instance string) error {
 	a.net.Changed()
 	a.reports.keptGuests(a.keptGuests())
 	return nil
+}
+
+// keptGuestNeeds reports whether a kept guest has a volume, or a volume that began as a snapshot.
+func (a *Agent) keptGuestNeeds(id string) (needs bool) {
+	a.set.Each("volume/", func(i *agentpb.Item) {
+		needs = needs || i.Kept && (i.GetVolume().Id == id || i.GetVolume().Snapshot == id)
+	})
+	return needs
 }

@@ -149,8 +149,8 @@ func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, erro
 		if a.set.Volume(id) != nil {
 			return nil, fmt.Errorf("volume %s is still in use on this host: stop its old guest with `mica down`", id)
 		}
-		had, err := a.cfg.Images.SetAside(ctx, id, time.Now())
-		if err = errors.Join(err, a.snapshots.forgetVolume(id)); err != nil {
+		had, err := a.setVolumeAside(ctx, id)
+		if err != nil {
 			return nil, err
 		}
 		if had {
@@ -158,4 +158,9 @@ func (a *Agent) setAside(ctx context.Context, c *agentpb.SetAside) ([]byte, erro
 		}
 	}
 	return []byte(strings.Join(found, " ")), nil
+}
+
+func (a *Agent) setVolumeAside(ctx context.Context, id string) (found bool, err error) {
+	found, err = a.cfg.Images.SetAside(ctx, id, time.Now())
+	return found, errors.Join(err, a.snapshots.forgetVolume(id))
 }

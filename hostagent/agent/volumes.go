@@ -332,7 +332,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	case want.Fetch && a.cfg.Images == nil:
 		_, err := a.exec.Volumes.Volume(ctx, id)
 		return 0, err
-	case want.Fetch && want.To == "":
+	case want.Fetch && want.To == "" && !a.lacksFile(ctx, want):
 		return a.fetchRestored(ctx, want)
 	default:
 		return 0, a.inspect(ctx, want)
@@ -366,6 +366,15 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 		return 0, a.forgetKept(want.InstanceId)
 	}
 	return 0, nil
+}
+
+// lacksFile reports whether a volume was written, and its file is not here.
+func (a *Agent) lacksFile(ctx context.Context, want *agentpb.Volume) bool {
+	if !want.Exists {
+		return false
+	}
+	_, err := a.describe(ctx, want)
+	return errors.Is(err, imagestore.ErrNotFound)
 }
 
 // inspect reports a volume whose file is missing or has returned, and grows a file that is too small.

@@ -30,6 +30,13 @@ func (a *Set) Knows(h *agentpb.History) error {
 	return nil
 }
 
+// History returns the version of the state that the newest update came from, or nil.
+func (a *Set) History() *agentpb.History {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.history
+}
+
 // ForgetHistory has the next server be believed, whatever it knows.
 func (a *Set) ForgetHistory() error {
 	a.writing.Lock()

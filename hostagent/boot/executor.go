@@ -56,6 +56,8 @@ type Executor struct {
 	// are looked up.
 	HostRun   func() string
 	GoingDown func(context.Context) bool
+	// Offline decides about a guest that the host's restart has ended. If it is nil, only a server restarts guests.
+	Offline func(*agentpb.Boot) Offline
 	// Uptime is the time since the host started. If it is nil, run times are not measured.
 	Uptime func() time.Duration
 
@@ -252,7 +254,7 @@ func (e *Executor) observe(ctx context.Context, want *agentpb.Boot, instance str
 	if len(guests) > 0 {
 		o.Guest = &guests[0]
 	}
-	if err := e.host(ctx, &o, want.GetEpoch()); err != nil {
+	if err := e.host(ctx, &o, want); err != nil {
 		return o, err
 	}
 	if r, g := o.Record, o.Guest; r != nil && r.Ended == nil && g != nil && g.Epoch == r.Epoch && g.State != hypervisor.Ended {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // held are the volumes that guests of this host may have open, by instance. It is read from the records when
@@ -92,4 +94,25 @@ func (e *Executor) DiscardEnded(match func(instance string) bool) error {
 		}
 	}
 	return nil
+}
+
+// LastBoots returns what the records say, by instance.
+func (e *Executor) LastBoots() (map[string]*agentpb.LastBoot, error) {
+	here, err := e.records().Instances()
+	if err != nil {
+		return nil, err
+	}
+	out := map[string]*agentpb.LastBoot{}
+	for _, id := range here {
+		r, err := e.load(id)
+		if err != nil || r == nil { // the boot loop reports an unreadable record
+			continue
+		}
+		last := &agentpb.LastBoot{InstanceId: id, LastEpoch: max(r.Epoch, r.Going, r.Stays)}
+		if r.Incoming == nil || !r.Arrived.IsZero() {
+			last.Epoch, last.Cause = r.Epoch, r.status().Cause
+		}
+		out[id] = last
+	}
+	return out, nil
 }

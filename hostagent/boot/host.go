@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // HostRun names the time from this host's start to its end. It is another one after a reboot or
@@ -75,7 +76,7 @@ func (e *Executor) hostRun() string {
 
 // host adds what the host does, where that matters: to a boot that is to begin, or whose guest
 // has ended.
-func (e *Executor) host(ctx context.Context, o *Observed, epoch int64) error {
+func (e *Executor) host(ctx context.Context, o *Observed, want *agentpb.Boot) error {
 	down := e.GoingDown
 	if down == nil {
 		down = machine.goingDown
@@ -83,8 +84,11 @@ func (e *Executor) host(ctx context.Context, o *Observed, epoch int64) error {
 	o.HostRun = e.hostRun()
 	r, g := o.Record, o.Guest
 	gone := g == nil || g.State == hypervisor.Ended
-	if gone && (r == nil || r.Epoch < epoch || r.Resuming && r.Ended == nil) {
+	if gone && (r == nil || r.Epoch < want.GetEpoch() || r.Resuming && r.Ended == nil) {
 		o.GoingDown = down(ctx)
+	}
+	if gone && r != nil && r.Resuming && r.Ended == nil && want != nil && e.Offline != nil {
+		o.Offline = e.Offline(want)
 	}
 	if r == nil || r.Ended != nil || r.HostRun == o.HostRun || r.Resuming && gone {
 		return nil
@@ -109,6 +113,8 @@ func (o *Observed) byHost() (Ending, bool) {
 	switch {
 	case o.Record.HostRun != "" && o.Record.HostRun != o.HostRun:
 		return ending(CauseHost, "the host was restarted")
+	case o.Record.Interrupted:
+		return ending(CauseHost, "the host was shut down")
 	case end == hypervisor.EndPoweroff:
 		return Ending{}, false
 	case o.GoingDown:

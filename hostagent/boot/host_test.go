@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
@@ -124,5 +125,60 @@ func TestAGuestGetsBackAnInterfaceWhoseTapWasDeleted(t *testing.T) {
 		if at != TapAttached {
 			t.Errorf("the tap of %s is at %v", eni, at)
 		}
+	}
+}
+
+// offlineWorld returns a world whose guest runs, and may be restarted without a server.
+func offlineWorld(t *testing.T) *world {
+	w := newWorld(t.TempDir())
+	w.offline = Offline{Allowed: true}
+	if s, err := w.settle(boot(1, running)); err != nil || s.GetPhase() != PhaseRunning {
+		t.Fatal(s, err)
+	}
+	delete(w.ran, 1) // this boot may run a second time
+	return w
+}
+
+func TestRestartWithoutAServer(t *testing.T) {
+	for name, c := range map[string]struct {
+		do    func(*world)
+		cause string // empty if the guest runs again
+	}{
+		"a power cut":           {do: (*world).reboot},
+		"a server answers":      {func(w *world) { w.reboot(); w.offline.ServerAnswers = true }, CauseHost},
+		"it could be elsewhere": {func(w *world) { w.reboot(); w.offline.Allowed = false }, CauseHost},
+		"its own poweroff":      {func(w *world) { w.hyp.PowerOff(testInstance) }, CausePoweroff},
+		"a crash":               {func(w *world) { w.hyp.Crash(testInstance) }, CauseCrashed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := offlineWorld(t)
+			c.do(w)
+			s, err := w.settle(boot(1, running))
+			if runs := s.GetPhase() == PhaseRunning && w.guest() != nil; err != nil || s.GetCause() != c.cause || runs != (c.cause == "") {
+				t.Fatalf("%v %v, want the cause %q", s, err, c.cause)
+			}
+		})
+	}
+}
+
+// A host that a UPS shuts down keeps its assignments, although a server still answers.
+func TestRestartAfterAShutdown(t *testing.T) {
+	w := offlineWorld(t)
+	w.down, w.offline.ServerAnswers = true, true
+	w.hyp.ShutDown(testInstance)
+	for range 10 {
+		if s, _, err := w.step(boot(1, running)); err != nil || s.GetPhase() != PhaseRunning {
+			t.Fatalf("during the shutdown: %v %v", s, err)
+		}
+	}
+
+	w.reboot()
+	w.offline = Offline{Allowed: true, Wait: time.Minute}
+	if _, next, err := w.step(boot(1, running)); err != nil || next != time.Minute || w.guest() != nil {
+		t.Fatalf("while a server may still answer: again in %v, %v", next, err)
+	}
+	w.offline.Wait = 0
+	if s, err := w.settle(boot(1, running)); err != nil || s.GetEpoch() != 1 || w.guest().State != hypervisor.Running {
+		t.Fatal(s, err)
 	}
 }

@@ -70,6 +70,8 @@ type Observed struct {
 	// only where it matters.
 	HostRun   string
 	GoingDown bool
+	// Offline is looked up only for a guest that has run and is gone.
+	Offline Offline
 
 	// Of moves, by this process: whether it waits for the guest that comes, and how far
 	// an attempt is to send it away, which it may have given up.
@@ -218,7 +220,7 @@ func PlanBoot(want *agentpb.Boot, o Observed) []Step {
 	}
 	switch {
 	case r.Resuming && (o.Guest == nil || o.Guest.State == hypervisor.Ended):
-		return append(steps, finish(o, o.ending(want))...)
+		return append(steps, afterEnd(want, o)...)
 	case r.Incoming != nil && !r.Resumed && want.GetWant() == agentpb.Boot_WANT_ENDED && r.StopAsked.IsZero() && o.Guest != nil && o.Guest.State == hypervisor.Paused:
 		return append(steps, planIncoming(want, o)...) // it was to end when it had moved: it runs, to be asked
 	case want.GetWant() != agentpb.Boot_WANT_RUNNING || !r.StopAsked.IsZero():

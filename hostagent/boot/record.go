@@ -126,10 +126,12 @@ type Record struct {
 	Stays       int64  `json:"stays,omitempty"`
 	StaysWhy    string `json:"stays_why,omitempty"`
 
+	// Interrupted says that the host's end has ended the guest, and that the boot may continue without a server.
+	Interrupted bool `json:"interrupted,omitempty"`
 	// Ended is saved before anything of the guest is cleared away.
 	Ended    *Ending   `json:"ended,omitempty"`
 	Released time.Time `json:"released,omitzero"`
-	// Ran is saved with Ended: how long the guest ran, or 0 if that is not known.
+	// Ran is saved with Interrupted and Ended: how long the guest ran, or 0 if that is not known.
 	Ran time.Duration `json:"ran,omitempty"`
 
 	Timeline []Moment `json:"timeline,omitempty"`

@@ -29,6 +29,10 @@ func (t *task) do(ctx context.Context, s Step) error {
 	switch s.Op {
 	case OpAccept:
 		return t.accept()
+	case OpInterrupt:
+		return t.interrupt()
+	case OpRestart:
+		return t.restart()
 	case OpImage, OpVolume, OpNetwork:
 		return t.ready(ctx, s.Op)
 	case OpTap:
@@ -370,7 +374,7 @@ func (t *task) end(e Ending) error {
 		}
 	}
 	if t.o.Record.Ended == nil {
-		t.o.Record.Ran = t.runTime(t.o.Record)
+		t.o.Record.Ran += t.runTime(t.o.Record)
 	}
 	t.o.Record.Ended = &e
 	t.o.Record.mark(StepStopped, e.At, e.Cause)

@@ -40,8 +40,9 @@ type world struct {
 
 	simulated bool // its records are a simulated host's
 
-	run  int  // of the host
-	down bool // it is being shut down
+	run     int  // of the host
+	down    bool // it is being shut down
+	offline Offline
 
 	volumeErr, imageErr, networkErr, firmwareErr error
 	shapes                                       map[string]hypervisor.Shape
@@ -72,6 +73,7 @@ func (w *world) restart() {
 		Hypervisor: watchedHyp{w.hyp, w}, Memories: memories{w}, Volumes: w, Network: w, DataDir: w.dir, RunDir: w.dir,
 		Accel: hypervisor.TCG, Now: func() time.Time { return w.now }, Log: slog.New(slog.DiscardHandler),
 		HostRun: func() string { return fmt.Sprint(w.run) }, GoingDown: func(context.Context) bool { return w.down },
+		Offline: func(*agentpb.Boot) Offline { return w.offline },
 	}
 	w.exec.Records = &files{dir: filepath.Join(w.dir, "instances"), volatile: true, log: w.exec.Log} // the agent dies here, and no machine
 	if w.simulated {

@@ -7,10 +7,10 @@ import (
 	"io"
 	"io/fs"
 	"log/slog"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 
 	sd "github.com/coreos/go-systemd/v22/daemon"
 	"github.com/spf13/pflag"
@@ -20,18 +20,23 @@ import (
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/join"
 	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // RunAgent runs `mica agent` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.
-func RunAgent(ctx context.Context, flags *pflag.FlagSet) error {
+func RunAgent(ctx context.Context, flags *pflag.FlagSet) (err error) {
 	for {
-		if err := runAgent(ctx, flags); !errors.Is(err, errReaddressed) {
+		if err = runAgent(ctx, flags, errors.Is(err, errWasRemoved)); !errors.Is(err, errReaddressed) && !errors.Is(err, errWasRemoved) {
 			return err
 		}
 	}
 }
 
-func runAgent(ctx context.Context, flags *pflag.FlagSet) error {
+// errWasRemoved ends an agent that has a token, and whose first answer from a server is that it was removed. It starts again, and
+// joins as a new host.
+var errWasRemoved = errors.New("this host was removed from the cluster")
+
+func runAgent(ctx context.Context, flags *pflag.FlagSet, wasRemoved bool) error {
 	cfg, err := Load(flags)
 	if err != nil {
 		return err
@@ -53,8 +58,8 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet) error {
 	case err != nil:
 	case up == nil || cfg.joinsAnother(up):
 		up, err = joinHost(ctx, cfg, log, hostIDFile)
-	case cfg.Token != "" && up.WasRemoved(ctx):
-		up = joinAsNewHost(ctx, cfg, log, up)
+	case cfg.Token != "" && (wasRemoved || up.WasRemoved(ctx)):
+		up, wasRemoved = joinAsNewHost(ctx, cfg, log, up), true
 	}
 	if err == nil {
 		err = cfg.keepHostID(up.ID())
@@ -72,7 +77,7 @@ func runAgent(ctx context.Context, flags *pflag.FlagSet) error {
 	if err := cfg.Check(); err != nil {
 		return err
 	}
-	return serveHost(ctx, cfg, log, up)
+	return serveHost(ctx, cfg, log, up, cfg.Token != "" && !wasRemoved)
 }
 
 // joinsAnother reports whether the token that was given is of another cluster than the
@@ -162,24 +167,12 @@ func (c *Config) hostKeys() (*seal.Keyring, error) {
 	return keys, err
 }
 
-// serveHost runs this host until ctx ends.
-func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link) error {
+// serveHost runs this host until ctx ends. With mayRejoin, it can also end with errWasRemoved.
+func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlink.Link, mayRejoin bool) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	if cfg.Underlay == "" {
-		source, err := up.Source()
-		if err != nil {
-			return err
-		}
-		if !source.IsLoopback() { // else the servers are on this machine, and no way to another host is known
-			cfg.Underlay = source.String()
-			go func() {
-				if awaitNewAddress(ctx, source, net.InterfaceAddrs, up.Source) {
-					log.Warn("this host's address has changed; the agent restarts, and guests keep running", "was", source)
-					fail(errReaddressed)
-				}
-			}()
-		}
+		cfg.followAddress(ctx, log, up.Source, func() { fail(errReaddressed) })
 	}
 	keys, err := cfg.hostKeys()
 	if err != nil {
@@ -193,7 +186,19 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlin
 		}
 		defer stop()
 	}
-	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: up.Found, accept: up.Accept, removed: up.Removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
+	var admitted atomic.Bool // a host that is removed while it runs must not come straight back
+	found := func(servers *agentpb.Servers) {
+		admitted.Store(true)
+		up.Found(servers)
+	}
+	removed := func(err error) string {
+		advice := up.Removed(err)
+		if advice != "" && mayRejoin && !admitted.Load() {
+			fail(errWasRemoved)
+		}
+		return advice
+	}
+	h, err := startHosts(ctx, cfg, log, serverConn{keys: keys, metrics: metrics, id: up.ID(), member: up.Member(), servers: up.Servers, dial: up.Dial, found: found, accept: up.Accept, removed: removed, fetch: func(ctx context.Context, digest string) (io.ReadCloser, error) {
 		return up.Get(ctx, pathImages+digest)
 	}})
 	if err != nil {

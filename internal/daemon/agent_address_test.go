@@ -2,8 +2,11 @@ package daemon
 
 import (
 	"context"
+	"log/slog"
 	"net"
 	"net/netip"
+	"sync/atomic"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -31,4 +34,29 @@ func TestAwaitNewAddress(t *testing.T) {
 			}
 		})
 	}
+}
+
+// An agent whose router is one of its guests must start without a route, and restart when it has one.
+func TestAgentStartsWithoutARoute(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var routed atomic.Bool
+		source := func() (netip.Addr, error) {
+			if !routed.Load() {
+				return netip.Addr{}, syscall.ENETUNREACH
+			}
+			return netip.MustParseAddr("10.1.0.2"), nil
+		}
+		ctx, restart := context.WithCancel(t.Context())
+		cfg := new(Config)
+		cfg.followAddress(ctx, slog.New(slog.DiscardHandler), source, restart)
+
+		time.Sleep(time.Minute)
+		if _, mtu, err := cfg.underlay(); err != nil || mtu != 1450 || ctx.Err() != nil {
+			t.Fatalf("without a route: MTU %d, %v, %v", mtu, err, ctx.Err())
+		}
+		routed.Store(true)
+		if time.Sleep(time.Minute); ctx.Err() == nil {
+			t.Error("the agent did not restart")
+		}
+	})
 }

@@ -107,7 +107,7 @@ func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, 
 	if _, err := plan.DB().Snapshot().WriteTo(&state); err != nil {
 		return err
 	}
-	if err := clearTarget(cfg); err != nil {
+	if err := clearTarget(cfg, plan.KeepHosts); err != nil {
 		return err
 	}
 	failpoint.Hit("restore.cleared")
@@ -128,7 +128,7 @@ func PrepareRestore(ctx context.Context, cfg *Config, plan *backup.RestorePlan, 
 }
 
 // clearTarget marks the directory as being restored, and removes what an earlier attempt left.
-func clearTarget(cfg *Config) error {
+func clearTarget(cfg *Config, keepHost bool) error {
 	if err := errors.Join(cfg.makeDirs(), cfg.CheckRestoreTarget()); err != nil {
 		return err
 	}
@@ -149,7 +149,7 @@ func clearTarget(cfg *Config) error {
 			return err
 		}
 	}
-	if !exists(cfg.agentDir()) {
+	if keepHost || !exists(cfg.agentDir()) {
 		return nil
 	}
 	// A machine that lost only its log becomes a new host: the old one knows more than the restored state.

@@ -71,7 +71,7 @@ func (x Boot_Want) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Boot_Want.Descriptor instead.
 func (Boot_Want) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19, 0}
+	return file_agent_proto_rawDescGZIP(), []int{21, 0}
 }
 
 type Hardware_Nested int32
@@ -120,7 +120,7 @@ func (x Hardware_Nested) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Hardware_Nested.Descriptor instead.
 func (Hardware_Nested) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20, 0}
+	return file_agent_proto_rawDescGZIP(), []int{22, 0}
 }
 
 // detach says that the guest is to let the interface go. It is its address's until it has,
@@ -171,7 +171,7 @@ func (x Interface_Detach) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Interface_Detach.Descriptor instead.
 func (Interface_Detach) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30, 0}
+	return file_agent_proto_rawDescGZIP(), []int{32, 0}
 }
 
 type RecordSet_Policy int32
@@ -235,7 +235,7 @@ func (x RecordSet_Policy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RecordSet_Policy.Descriptor instead.
 func (RecordSet_Policy) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65, 0}
+	return file_agent_proto_rawDescGZIP(), []int{67, 0}
 }
 
 type NATStatus_State int32
@@ -281,7 +281,7 @@ func (x NATStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use NATStatus_State.Descriptor instead.
 func (NATStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89, 0}
+	return file_agent_proto_rawDescGZIP(), []int{91, 0}
 }
 
 // ATTACHED: the running guest has it, with its link. DETACHED: it was to be let go, and
@@ -329,7 +329,7 @@ func (x AttachmentStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AttachmentStatus_State.Descriptor instead.
 func (AttachmentStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91, 0}
+	return file_agent_proto_rawDescGZIP(), []int{93, 0}
 }
 
 type VolumeStatus_State int32
@@ -378,7 +378,7 @@ func (x VolumeStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VolumeStatus_State.Descriptor instead.
 func (VolumeStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93, 0}
+	return file_agent_proto_rawDescGZIP(), []int{96, 0}
 }
 
 // GONE: it was deleted, and nothing of it is left in the repository.
@@ -431,7 +431,7 @@ func (x SnapshotStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SnapshotStatus_State.Descriptor instead.
 func (SnapshotStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94, 0}
+	return file_agent_proto_rawDescGZIP(), []int{97, 0}
 }
 
 type Measurements struct {
@@ -805,6 +805,7 @@ type FromAgent struct {
 	//	*FromAgent_Heartbeat
 	//	*FromAgent_Report
 	//	*FromAgent_Reply
+	//	*FromAgent_Inventory
 	Kind          isFromAgent_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -883,6 +884,15 @@ func (x *FromAgent) GetReply() *Reply {
 	return nil
 }
 
+func (x *FromAgent) GetInventory() *Inventory {
+	if x != nil {
+		if x, ok := x.Kind.(*FromAgent_Inventory); ok {
+			return x.Inventory
+		}
+	}
+	return nil
+}
+
 type isFromAgent_Kind interface {
 	isFromAgent_Kind()
 }
@@ -903,6 +913,10 @@ type FromAgent_Reply struct {
 	Reply *Reply `protobuf:"bytes,4,opt,name=reply,proto3,oneof"`
 }
 
+type FromAgent_Inventory struct {
+	Inventory *Inventory `protobuf:"bytes,1400,opt,name=inventory,proto3,oneof"` // answers send_inventory
+}
+
 func (*FromAgent_Hello) isFromAgent_Kind() {}
 
 func (*FromAgent_Heartbeat) isFromAgent_Kind() {}
@@ -910,6 +924,8 @@ func (*FromAgent_Heartbeat) isFromAgent_Kind() {}
 func (*FromAgent_Report) isFromAgent_Kind() {}
 
 func (*FromAgent_Reply) isFromAgent_Kind() {}
+
+func (*FromAgent_Inventory) isFromAgent_Kind() {}
 
 type ToAgent struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -921,6 +937,7 @@ type ToAgent struct {
 	//	*ToAgent_Lease
 	//	*ToAgent_Redirect
 	//	*ToAgent_Servers
+	//	*ToAgent_SendInventory
 	Kind          isToAgent_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1017,6 +1034,15 @@ func (x *ToAgent) GetServers() *Servers {
 	return nil
 }
 
+func (x *ToAgent) GetSendInventory() bool {
+	if x != nil {
+		if x, ok := x.Kind.(*ToAgent_SendInventory); ok {
+			return x.SendInventory
+		}
+	}
+	return false
+}
+
 type isToAgent_Kind interface {
 	isToAgent_Kind()
 }
@@ -1045,6 +1071,10 @@ type ToAgent_Servers struct {
 	Servers *Servers `protobuf:"bytes,6,opt,name=servers,proto3,oneof"`
 }
 
+type ToAgent_SendInventory struct {
+	SendInventory bool `protobuf:"varint,1400,opt,name=send_inventory,json=sendInventory,proto3,oneof"` // before the welcome, and only to a host whose Hello has a history
+}
+
 func (*ToAgent_Welcome) isToAgent_Kind() {}
 
 func (*ToAgent_Update) isToAgent_Kind() {}
@@ -1056,6 +1086,8 @@ func (*ToAgent_Lease) isToAgent_Kind() {}
 func (*ToAgent_Redirect) isToAgent_Kind() {}
 
 func (*ToAgent_Servers) isToAgent_Kind() {}
+
+func (*ToAgent_SendInventory) isToAgent_Kind() {}
 
 // Redirect ends a session before its welcome: another server leads. An empty address says
 // that nobody does yet.
@@ -1258,6 +1290,8 @@ type Hello struct {
 	Flat          bool        `protobuf:"varint,110,opt,name=flat,proto3" json:"flat,omitempty"`                               // it takes the interfaces of VPCs one by one: see Neighbour
 	Features      []string    `protobuf:"bytes,500,rep,name=features,proto3" json:"features,omitempty"`                        // what guests can have here: see model.Host.Features
 	Transfers     bool        `protobuf:"varint,400,opt,name=transfers,proto3" json:"transfers,omitempty"`                     // it imports and exports disks
+	History       *History    `protobuf:"bytes,1400,opt,name=history,proto3" json:"history,omitempty"`                         // of the last update that the host has saved
+	Rejoined      bool        `protobuf:"varint,1401,opt,name=rejoined,proto3" json:"rejoined,omitempty"`                      // the operator has joined it again, or has told it to follow the next server
 	Alone         bool        `protobuf:"varint,111,opt,name=alone,proto3" json:"alone,omitempty"`                             // with flat: and needs none, as its guests are simulated and reach nobody
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1447,6 +1481,20 @@ func (x *Hello) GetTransfers() bool {
 	return false
 }
 
+func (x *Hello) GetHistory() *History {
+	if x != nil {
+		return x.History
+	}
+	return nil
+}
+
+func (x *Hello) GetRejoined() bool {
+	if x != nil {
+		return x.Rejoined
+	}
+	return false
+}
+
 func (x *Hello) GetAlone() bool {
 	if x != nil {
 		return x.Alone
@@ -1524,10 +1572,12 @@ func (x *NUMANode) GetHugePages() []*NUMANode_HugePages {
 }
 
 type Welcome struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	ServerId      string                 `protobuf:"bytes,1,opt,name=server_id,json=serverId,proto3" json:"server_id,omitempty"`
-	HeartbeatMs   int64                  `protobuf:"varint,2,opt,name=heartbeat_ms,json=heartbeatMs,proto3" json:"heartbeat_ms,omitempty"`
-	History       *History               `protobuf:"bytes,200,opt,name=history,proto3" json:"history,omitempty"` // that this server leads; none: it does not say
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	ServerId    string                 `protobuf:"bytes,1,opt,name=server_id,json=serverId,proto3" json:"server_id,omitempty"`
+	HeartbeatMs int64                  `protobuf:"varint,2,opt,name=heartbeat_ms,json=heartbeatMs,proto3" json:"heartbeat_ms,omitempty"`
+	History     *History               `protobuf:"bytes,200,opt,name=history,proto3" json:"history,omitempty"` // that this server leads; none: it does not say
+	// set_aside names volumes of the Inventory that were restored elsewhere. The host renames their files.
+	SetAside      []string `protobuf:"bytes,1400,rep,name=set_aside,json=setAside,proto3" json:"set_aside,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1583,6 +1633,151 @@ func (x *Welcome) GetHistory() *History {
 	return nil
 }
 
+func (x *Welcome) GetSetAside() []string {
+	if x != nil {
+		return x.SetAside
+	}
+	return nil
+}
+
+// Inventory is what a host has, by the last assignments that it received. A server whose state is older learns from it.
+type Inventory struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Volumes       []*Volume              `protobuf:"bytes,1,rep,name=volumes,proto3" json:"volumes,omitempty"`
+	Boots         []*LastBoot            `protobuf:"bytes,2,rep,name=boots,proto3" json:"boots,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Inventory) Reset() {
+	*x = Inventory{}
+	mi := &file_agent_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Inventory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Inventory) ProtoMessage() {}
+
+func (x *Inventory) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Inventory.ProtoReflect.Descriptor instead.
+func (*Inventory) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *Inventory) GetVolumes() []*Volume {
+	if x != nil {
+		return x.Volumes
+	}
+	return nil
+}
+
+func (x *Inventory) GetBoots() []*LastBoot {
+	if x != nil {
+		return x.Boots
+	}
+	return nil
+}
+
+// LastBoot is the latest boot of an instance on a host.
+type LastBoot struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	InstanceId    string                 `protobuf:"bytes,1,opt,name=instance_id,json=instanceId,proto3" json:"instance_id,omitempty"`
+	Epoch         int64                  `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`                          // 0 if the guest was to migrate here, and never did
+	LastEpoch     int64                  `protobuf:"varint,3,opt,name=last_epoch,json=lastEpoch,proto3" json:"last_epoch,omitempty"` // the highest that the host has heard of, including those of failed migrations
+	Cause         string                 `protobuf:"bytes,4,opt,name=cause,proto3" json:"cause,omitempty"`                           // of its end; empty if it has not ended
+	DiskDeleted   bool                   `protobuf:"varint,5,opt,name=disk_deleted,json=diskDeleted,proto3" json:"disk_deleted,omitempty"`
+	Assigned      *Boot                  `protobuf:"bytes,6,opt,name=assigned,proto3" json:"assigned,omitempty"` // if it is still assigned, without its user data
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LastBoot) Reset() {
+	*x = LastBoot{}
+	mi := &file_agent_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LastBoot) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LastBoot) ProtoMessage() {}
+
+func (x *LastBoot) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LastBoot.ProtoReflect.Descriptor instead.
+func (*LastBoot) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *LastBoot) GetInstanceId() string {
+	if x != nil {
+		return x.InstanceId
+	}
+	return ""
+}
+
+func (x *LastBoot) GetEpoch() int64 {
+	if x != nil {
+		return x.Epoch
+	}
+	return 0
+}
+
+func (x *LastBoot) GetLastEpoch() int64 {
+	if x != nil {
+		return x.LastEpoch
+	}
+	return 0
+}
+
+func (x *LastBoot) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *LastBoot) GetDiskDeleted() bool {
+	if x != nil {
+		return x.DiskDeleted
+	}
+	return false
+}
+
+func (x *LastBoot) GetAssigned() *Boot {
+	if x != nil {
+		return x.Assigned
+	}
+	return nil
+}
+
 // History is a cluster's state, and how far it has come. Hosts follow no server that knows less
 // than they received before: it has forgotten what they run.
 type History struct {
@@ -1596,7 +1791,7 @@ type History struct {
 
 func (x *History) Reset() {
 	*x = History{}
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1608,7 +1803,7 @@ func (x *History) String() string {
 func (*History) ProtoMessage() {}
 
 func (x *History) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[14]
+	mi := &file_agent_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1621,7 +1816,7 @@ func (x *History) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use History.ProtoReflect.Descriptor instead.
 func (*History) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{14}
+	return file_agent_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *History) GetCluster() string {
@@ -1656,7 +1851,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1668,7 +1863,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[15]
+	mi := &file_agent_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1681,7 +1876,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{15}
+	return file_agent_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Heartbeat) GetAppliedSeq() uint64 {
@@ -1710,7 +1905,7 @@ type Lease struct {
 
 func (x *Lease) Reset() {
 	*x = Lease{}
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1722,7 +1917,7 @@ func (x *Lease) String() string {
 func (*Lease) ProtoMessage() {}
 
 func (x *Lease) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[16]
+	mi := &file_agent_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1735,7 +1930,7 @@ func (x *Lease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lease.ProtoReflect.Descriptor instead.
 func (*Lease) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{16}
+	return file_agent_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Lease) GetNumber() uint64 {
@@ -1771,7 +1966,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1783,7 +1978,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[17]
+	mi := &file_agent_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1796,7 +1991,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{17}
+	return file_agent_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Update) GetComplete() bool {
@@ -1877,7 +2072,7 @@ type Item struct {
 
 func (x *Item) Reset() {
 	*x = Item{}
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1889,7 +2084,7 @@ func (x *Item) String() string {
 func (*Item) ProtoMessage() {}
 
 func (x *Item) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[18]
+	mi := &file_agent_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1902,7 +2097,7 @@ func (x *Item) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Item.ProtoReflect.Descriptor instead.
 func (*Item) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{18}
+	return file_agent_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Item) GetKey() string {
@@ -2255,7 +2450,7 @@ type Boot struct {
 
 func (x *Boot) Reset() {
 	*x = Boot{}
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2267,7 +2462,7 @@ func (x *Boot) String() string {
 func (*Boot) ProtoMessage() {}
 
 func (x *Boot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[19]
+	mi := &file_agent_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2280,7 +2475,7 @@ func (x *Boot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Boot.ProtoReflect.Descriptor instead.
 func (*Boot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{19}
+	return file_agent_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Boot) GetInstanceId() string {
@@ -2531,7 +2726,7 @@ type Hardware struct {
 
 func (x *Hardware) Reset() {
 	*x = Hardware{}
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2543,7 +2738,7 @@ func (x *Hardware) String() string {
 func (*Hardware) ProtoMessage() {}
 
 func (x *Hardware) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[20]
+	mi := &file_agent_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2556,7 +2751,7 @@ func (x *Hardware) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hardware.ProtoReflect.Descriptor instead.
 func (*Hardware) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{20}
+	return file_agent_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Hardware) GetCores() int32 {
@@ -2621,7 +2816,7 @@ type Pinning struct {
 
 func (x *Pinning) Reset() {
 	*x = Pinning{}
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2633,7 +2828,7 @@ func (x *Pinning) String() string {
 func (*Pinning) ProtoMessage() {}
 
 func (x *Pinning) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[21]
+	mi := &file_agent_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2646,7 +2841,7 @@ func (x *Pinning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinning.ProtoReflect.Descriptor instead.
 func (*Pinning) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{21}
+	return file_agent_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Pinning) GetNode() int32 {
@@ -2690,7 +2885,7 @@ type Peripherals struct {
 
 func (x *Peripherals) Reset() {
 	*x = Peripherals{}
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2702,7 +2897,7 @@ func (x *Peripherals) String() string {
 func (*Peripherals) ProtoMessage() {}
 
 func (x *Peripherals) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[22]
+	mi := &file_agent_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2715,7 +2910,7 @@ func (x *Peripherals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peripherals.ProtoReflect.Descriptor instead.
 func (*Peripherals) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{22}
+	return file_agent_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Peripherals) GetTablet() bool {
@@ -2758,7 +2953,7 @@ type CPUModel struct {
 
 func (x *CPUModel) Reset() {
 	*x = CPUModel{}
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2770,7 +2965,7 @@ func (x *CPUModel) String() string {
 func (*CPUModel) ProtoMessage() {}
 
 func (x *CPUModel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[23]
+	mi := &file_agent_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2783,7 +2978,7 @@ func (x *CPUModel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CPUModel.ProtoReflect.Descriptor instead.
 func (*CPUModel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{23}
+	return file_agent_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *CPUModel) GetVendor() string {
@@ -2821,7 +3016,7 @@ type Processor struct {
 
 func (x *Processor) Reset() {
 	*x = Processor{}
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2833,7 +3028,7 @@ func (x *Processor) String() string {
 func (*Processor) ProtoMessage() {}
 
 func (x *Processor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[24]
+	mi := &file_agent_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2846,7 +3041,7 @@ func (x *Processor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Processor.ProtoReflect.Descriptor instead.
 func (*Processor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{24}
+	return file_agent_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Processor) GetVendor() string {
@@ -2896,7 +3091,7 @@ type Template struct {
 
 func (x *Template) Reset() {
 	*x = Template{}
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2908,7 +3103,7 @@ func (x *Template) String() string {
 func (*Template) ProtoMessage() {}
 
 func (x *Template) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[25]
+	mi := &file_agent_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2921,7 +3116,7 @@ func (x *Template) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Template.ProtoReflect.Descriptor instead.
 func (*Template) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{25}
+	return file_agent_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Template) GetId() string {
@@ -2956,7 +3151,7 @@ type TemplateStatus struct {
 
 func (x *TemplateStatus) Reset() {
 	*x = TemplateStatus{}
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2968,7 +3163,7 @@ func (x *TemplateStatus) String() string {
 func (*TemplateStatus) ProtoMessage() {}
 
 func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[26]
+	mi := &file_agent_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2981,7 +3176,7 @@ func (x *TemplateStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TemplateStatus.ProtoReflect.Descriptor instead.
 func (*TemplateStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{26}
+	return file_agent_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *TemplateStatus) GetId() string {
@@ -3012,7 +3207,7 @@ type Disk struct {
 
 func (x *Disk) Reset() {
 	*x = Disk{}
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3024,7 +3219,7 @@ func (x *Disk) String() string {
 func (*Disk) ProtoMessage() {}
 
 func (x *Disk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[27]
+	mi := &file_agent_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3037,7 +3232,7 @@ func (x *Disk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disk.ProtoReflect.Descriptor instead.
 func (*Disk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{27}
+	return file_agent_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Disk) GetVolumeId() string {
@@ -3087,7 +3282,7 @@ type From struct {
 
 func (x *From) Reset() {
 	*x = From{}
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3099,7 +3294,7 @@ func (x *From) String() string {
 func (*From) ProtoMessage() {}
 
 func (x *From) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[28]
+	mi := &file_agent_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3112,7 +3307,7 @@ func (x *From) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use From.ProtoReflect.Descriptor instead.
 func (*From) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{28}
+	return file_agent_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *From) GetHost() string {
@@ -3150,7 +3345,7 @@ type To struct {
 
 func (x *To) Reset() {
 	*x = To{}
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3162,7 +3357,7 @@ func (x *To) String() string {
 func (*To) ProtoMessage() {}
 
 func (x *To) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[29]
+	mi := &file_agent_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3175,7 +3370,7 @@ func (x *To) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use To.ProtoReflect.Descriptor instead.
 func (*To) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{29}
+	return file_agent_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *To) GetEpoch() int64 {
@@ -3239,7 +3434,7 @@ type Interface struct {
 
 func (x *Interface) Reset() {
 	*x = Interface{}
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3251,7 +3446,7 @@ func (x *Interface) String() string {
 func (*Interface) ProtoMessage() {}
 
 func (x *Interface) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[30]
+	mi := &file_agent_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3264,7 +3459,7 @@ func (x *Interface) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Interface.ProtoReflect.Descriptor instead.
 func (*Interface) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{30}
+	return file_agent_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Interface) GetId() string {
@@ -3392,7 +3587,7 @@ type LAN struct {
 
 func (x *LAN) Reset() {
 	*x = LAN{}
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3404,7 +3599,7 @@ func (x *LAN) String() string {
 func (*LAN) ProtoMessage() {}
 
 func (x *LAN) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[31]
+	mi := &file_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3417,7 +3612,7 @@ func (x *LAN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LAN.ProtoReflect.Descriptor instead.
 func (*LAN) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{31}
+	return file_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *LAN) GetId() string {
@@ -3460,7 +3655,7 @@ type LANStatus struct {
 
 func (x *LANStatus) Reset() {
 	*x = LANStatus{}
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3472,7 +3667,7 @@ func (x *LANStatus) String() string {
 func (*LANStatus) ProtoMessage() {}
 
 func (x *LANStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[32]
+	mi := &file_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3485,7 +3680,7 @@ func (x *LANStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LANStatus.ProtoReflect.Descriptor instead.
 func (*LANStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{32}
+	return file_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *LANStatus) GetId() string {
@@ -3520,7 +3715,7 @@ type PrivateAddress struct {
 
 func (x *PrivateAddress) Reset() {
 	*x = PrivateAddress{}
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3532,7 +3727,7 @@ func (x *PrivateAddress) String() string {
 func (*PrivateAddress) ProtoMessage() {}
 
 func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[33]
+	mi := &file_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3545,7 +3740,7 @@ func (x *PrivateAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrivateAddress.ProtoReflect.Descriptor instead.
 func (*PrivateAddress) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{33}
+	return file_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PrivateAddress) GetPrivateIp() string {
@@ -3579,7 +3774,7 @@ type NATGateway struct {
 
 func (x *NATGateway) Reset() {
 	*x = NATGateway{}
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3591,7 +3786,7 @@ func (x *NATGateway) String() string {
 func (*NATGateway) ProtoMessage() {}
 
 func (x *NATGateway) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[34]
+	mi := &file_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3604,7 +3799,7 @@ func (x *NATGateway) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATGateway.ProtoReflect.Descriptor instead.
 func (*NATGateway) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{34}
+	return file_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *NATGateway) GetId() string {
@@ -3694,7 +3889,7 @@ type ClientVPN struct {
 
 func (x *ClientVPN) Reset() {
 	*x = ClientVPN{}
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3706,7 +3901,7 @@ func (x *ClientVPN) String() string {
 func (*ClientVPN) ProtoMessage() {}
 
 func (x *ClientVPN) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[35]
+	mi := &file_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3719,7 +3914,7 @@ func (x *ClientVPN) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientVPN.ProtoReflect.Descriptor instead.
 func (*ClientVPN) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{35}
+	return file_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ClientVPN) GetId() string {
@@ -3873,7 +4068,7 @@ type VPNConnections struct {
 
 func (x *VPNConnections) Reset() {
 	*x = VPNConnections{}
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3885,7 +4080,7 @@ func (x *VPNConnections) String() string {
 func (*VPNConnections) ProtoMessage() {}
 
 func (x *VPNConnections) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[36]
+	mi := &file_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3898,7 +4093,7 @@ func (x *VPNConnections) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnections.ProtoReflect.Descriptor instead.
 func (*VPNConnections) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{36}
+	return file_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *VPNConnections) GetInterfaceId() string {
@@ -3925,7 +4120,7 @@ type VPNConnectionList struct {
 
 func (x *VPNConnectionList) Reset() {
 	*x = VPNConnectionList{}
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3937,7 +4132,7 @@ func (x *VPNConnectionList) String() string {
 func (*VPNConnectionList) ProtoMessage() {}
 
 func (x *VPNConnectionList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[37]
+	mi := &file_agent_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3950,7 +4145,7 @@ func (x *VPNConnectionList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnectionList.ProtoReflect.Descriptor instead.
 func (*VPNConnectionList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{37}
+	return file_agent_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *VPNConnectionList) GetConnections() []*VPNConnection {
@@ -3978,7 +4173,7 @@ type VPNConnection struct {
 
 func (x *VPNConnection) Reset() {
 	*x = VPNConnection{}
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3990,7 +4185,7 @@ func (x *VPNConnection) String() string {
 func (*VPNConnection) ProtoMessage() {}
 
 func (x *VPNConnection) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[38]
+	mi := &file_agent_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4003,7 +4198,7 @@ func (x *VPNConnection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPNConnection.ProtoReflect.Descriptor instead.
 func (*VPNConnection) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{38}
+	return file_agent_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *VPNConnection) GetId() string {
@@ -4093,7 +4288,7 @@ type Balancer struct {
 
 func (x *Balancer) Reset() {
 	*x = Balancer{}
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4105,7 +4300,7 @@ func (x *Balancer) String() string {
 func (*Balancer) ProtoMessage() {}
 
 func (x *Balancer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[39]
+	mi := &file_agent_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4118,7 +4313,7 @@ func (x *Balancer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer.ProtoReflect.Descriptor instead.
 func (*Balancer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39}
+	return file_agent_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Balancer) GetArn() string {
@@ -4189,7 +4384,7 @@ type ServiceLink struct {
 
 func (x *ServiceLink) Reset() {
 	*x = ServiceLink{}
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4201,7 +4396,7 @@ func (x *ServiceLink) String() string {
 func (*ServiceLink) ProtoMessage() {}
 
 func (x *ServiceLink) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[40]
+	mi := &file_agent_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4214,7 +4409,7 @@ func (x *ServiceLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ServiceLink.ProtoReflect.Descriptor instead.
 func (*ServiceLink) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{40}
+	return file_agent_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ServiceLink) GetNode() string {
@@ -4251,7 +4446,7 @@ type Forwarder struct {
 
 func (x *Forwarder) Reset() {
 	*x = Forwarder{}
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4263,7 +4458,7 @@ func (x *Forwarder) String() string {
 func (*Forwarder) ProtoMessage() {}
 
 func (x *Forwarder) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[41]
+	mi := &file_agent_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4276,7 +4471,7 @@ func (x *Forwarder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forwarder.ProtoReflect.Descriptor instead.
 func (*Forwarder) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{41}
+	return file_agent_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Forwarder) GetId() string {
@@ -4320,7 +4515,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4332,7 +4527,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[42]
+	mi := &file_agent_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4345,7 +4540,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42}
+	return file_agent_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *NodeStatus) GetId() string {
@@ -4414,7 +4609,7 @@ type Metadata struct {
 
 func (x *Metadata) Reset() {
 	*x = Metadata{}
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4426,7 +4621,7 @@ func (x *Metadata) String() string {
 func (*Metadata) ProtoMessage() {}
 
 func (x *Metadata) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[43]
+	mi := &file_agent_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4439,7 +4634,7 @@ func (x *Metadata) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metadata.ProtoReflect.Descriptor instead.
 func (*Metadata) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{43}
+	return file_agent_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Metadata) GetAccount() string {
@@ -4657,7 +4852,7 @@ type InstanceProfile struct {
 
 func (x *InstanceProfile) Reset() {
 	*x = InstanceProfile{}
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4669,7 +4864,7 @@ func (x *InstanceProfile) String() string {
 func (*InstanceProfile) ProtoMessage() {}
 
 func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[44]
+	mi := &file_agent_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4682,7 +4877,7 @@ func (x *InstanceProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InstanceProfile.ProtoReflect.Descriptor instead.
 func (*InstanceProfile) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{44}
+	return file_agent_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *InstanceProfile) GetArn() string {
@@ -4735,7 +4930,7 @@ type InterfaceMeta struct {
 
 func (x *InterfaceMeta) Reset() {
 	*x = InterfaceMeta{}
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4747,7 +4942,7 @@ func (x *InterfaceMeta) String() string {
 func (*InterfaceMeta) ProtoMessage() {}
 
 func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[45]
+	mi := &file_agent_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4760,7 +4955,7 @@ func (x *InterfaceMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InterfaceMeta.ProtoReflect.Descriptor instead.
 func (*InterfaceMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{45}
+	return file_agent_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *InterfaceMeta) GetId() string {
@@ -4914,7 +5109,7 @@ type AddressMeta struct {
 
 func (x *AddressMeta) Reset() {
 	*x = AddressMeta{}
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4926,7 +5121,7 @@ func (x *AddressMeta) String() string {
 func (*AddressMeta) ProtoMessage() {}
 
 func (x *AddressMeta) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[46]
+	mi := &file_agent_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4939,7 +5134,7 @@ func (x *AddressMeta) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddressMeta.ProtoReflect.Descriptor instead.
 func (*AddressMeta) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{46}
+	return file_agent_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *AddressMeta) GetPrivateIp() string {
@@ -4993,8 +5188,9 @@ type Volume struct {
 	// snapshot_at is set if the snapshot is in another host's repository. All of it is then fetched before the volume is used.
 	SnapshotAt *PeerRepository `protobuf:"bytes,1300,opt,name=snapshot_at,json=snapshotAt,proto3" json:"snapshot_at,omitempty"`
 	// replaces is the root volume that this one takes the place of. If this volume has no TPM state, it gets that of the other.
-	Replaces string `protobuf:"bytes,1301,opt,name=replaces,proto3" json:"replaces,omitempty"`
-	Missing  bool   `protobuf:"varint,1302,opt,name=missing,proto3" json:"missing,omitempty"` // the servers have heard that the file is missing
+	Replaces string       `protobuf:"bytes,1301,opt,name=replaces,proto3" json:"replaces,omitempty"`
+	Missing  bool         `protobuf:"varint,1302,opt,name=missing,proto3" json:"missing,omitempty"` // the servers have heard that the file is missing
+	Label    *VolumeLabel `protobuf:"bytes,1400,opt,name=label,proto3" json:"label,omitempty"`
 	// from is set while the volume's file is on another host and is to come here. It is copied
 	// whole, and its status says when it has arrived; guests that have the volume wait for it.
 	From *VolumeFrom `protobuf:"bytes,182,opt,name=from,proto3" json:"from,omitempty"`
@@ -5007,7 +5203,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5019,7 +5215,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[47]
+	mi := &file_agent_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5032,7 +5228,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{47}
+	return file_agent_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Volume) GetId() string {
@@ -5189,6 +5385,13 @@ func (x *Volume) GetMissing() bool {
 	return false
 }
 
+func (x *Volume) GetLabel() *VolumeLabel {
+	if x != nil {
+		return x.Label
+	}
+	return nil
+}
+
 func (x *Volume) GetFrom() *VolumeFrom {
 	if x != nil {
 		return x.From
@@ -5214,7 +5417,7 @@ type KeyRequest struct {
 
 func (x *KeyRequest) Reset() {
 	*x = KeyRequest{}
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5226,7 +5429,7 @@ func (x *KeyRequest) String() string {
 func (*KeyRequest) ProtoMessage() {}
 
 func (x *KeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[48]
+	mi := &file_agent_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5239,7 +5442,7 @@ func (x *KeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeyRequest.ProtoReflect.Descriptor instead.
 func (*KeyRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{48}
+	return file_agent_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *KeyRequest) GetHostId() string {
@@ -5266,7 +5469,7 @@ type DataKey struct {
 
 func (x *DataKey) Reset() {
 	*x = DataKey{}
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5278,7 +5481,7 @@ func (x *DataKey) String() string {
 func (*DataKey) ProtoMessage() {}
 
 func (x *DataKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[49]
+	mi := &file_agent_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5291,7 +5494,7 @@ func (x *DataKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DataKey.ProtoReflect.Descriptor instead.
 func (*DataKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{49}
+	return file_agent_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DataKey) GetKey() []byte {
@@ -5314,7 +5517,7 @@ type VolumeFrom struct {
 
 func (x *VolumeFrom) Reset() {
 	*x = VolumeFrom{}
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5326,7 +5529,7 @@ func (x *VolumeFrom) String() string {
 func (*VolumeFrom) ProtoMessage() {}
 
 func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[50]
+	mi := &file_agent_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5339,7 +5542,7 @@ func (x *VolumeFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeFrom.ProtoReflect.Descriptor instead.
 func (*VolumeFrom) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{50}
+	return file_agent_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *VolumeFrom) GetHost() string {
@@ -5382,7 +5585,7 @@ type PeerRepository struct {
 
 func (x *PeerRepository) Reset() {
 	*x = PeerRepository{}
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5394,7 +5597,7 @@ func (x *PeerRepository) String() string {
 func (*PeerRepository) ProtoMessage() {}
 
 func (x *PeerRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[51]
+	mi := &file_agent_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5407,7 +5610,7 @@ func (x *PeerRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeerRepository.ProtoReflect.Descriptor instead.
 func (*PeerRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{51}
+	return file_agent_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PeerRepository) GetHost() string {
@@ -5443,7 +5646,7 @@ type CopySnapshots struct {
 
 func (x *CopySnapshots) Reset() {
 	*x = CopySnapshots{}
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5455,7 +5658,7 @@ func (x *CopySnapshots) String() string {
 func (*CopySnapshots) ProtoMessage() {}
 
 func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[52]
+	mi := &file_agent_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5468,7 +5671,7 @@ func (x *CopySnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CopySnapshots.ProtoReflect.Descriptor instead.
 func (*CopySnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{52}
+	return file_agent_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *CopySnapshots) GetFrom() *PeerRepository {
@@ -5503,7 +5706,7 @@ type RemoveSnapshots struct {
 
 func (x *RemoveSnapshots) Reset() {
 	*x = RemoveSnapshots{}
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5515,7 +5718,7 @@ func (x *RemoveSnapshots) String() string {
 func (*RemoveSnapshots) ProtoMessage() {}
 
 func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[53]
+	mi := &file_agent_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5528,7 +5731,7 @@ func (x *RemoveSnapshots) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveSnapshots.ProtoReflect.Descriptor instead.
 func (*RemoveSnapshots) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{53}
+	return file_agent_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *RemoveSnapshots) GetRepository() string {
@@ -5566,7 +5769,7 @@ type Snapshot struct {
 
 func (x *Snapshot) Reset() {
 	*x = Snapshot{}
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5578,7 +5781,7 @@ func (x *Snapshot) String() string {
 func (*Snapshot) ProtoMessage() {}
 
 func (x *Snapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[54]
+	mi := &file_agent_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5591,7 +5794,7 @@ func (x *Snapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Snapshot.ProtoReflect.Descriptor instead.
 func (*Snapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{54}
+	return file_agent_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Snapshot) GetId() string {
@@ -5696,7 +5899,7 @@ type Import struct {
 
 func (x *Import) Reset() {
 	*x = Import{}
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5708,7 +5911,7 @@ func (x *Import) String() string {
 func (*Import) ProtoMessage() {}
 
 func (x *Import) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[55]
+	mi := &file_agent_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5721,7 +5924,7 @@ func (x *Import) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Import.ProtoReflect.Descriptor instead.
 func (*Import) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{55}
+	return file_agent_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Import) GetUrl() string {
@@ -5844,7 +6047,7 @@ type Appliance struct {
 
 func (x *Appliance) Reset() {
 	*x = Appliance{}
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5856,7 +6059,7 @@ func (x *Appliance) String() string {
 func (*Appliance) ProtoMessage() {}
 
 func (x *Appliance) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[56]
+	mi := &file_agent_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5869,7 +6072,7 @@ func (x *Appliance) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appliance.ProtoReflect.Descriptor instead.
 func (*Appliance) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{56}
+	return file_agent_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Appliance) GetDisks() int32 {
@@ -5931,7 +6134,7 @@ type Export struct {
 
 func (x *Export) Reset() {
 	*x = Export{}
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5943,7 +6146,7 @@ func (x *Export) String() string {
 func (*Export) ProtoMessage() {}
 
 func (x *Export) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[57]
+	mi := &file_agent_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5956,7 +6159,7 @@ func (x *Export) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Export.ProtoReflect.Descriptor instead.
 func (*Export) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{57}
+	return file_agent_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Export) GetId() string {
@@ -6027,7 +6230,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6039,7 +6242,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[58]
+	mi := &file_agent_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6052,7 +6255,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{58}
+	return file_agent_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Upload) GetSizeGib() int64 {
@@ -6090,7 +6293,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6102,7 +6305,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[59]
+	mi := &file_agent_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6115,7 +6318,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{59}
+	return file_agent_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Line) GetId() string {
@@ -6177,7 +6380,7 @@ type VPC struct {
 
 func (x *VPC) Reset() {
 	*x = VPC{}
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6189,7 +6392,7 @@ func (x *VPC) String() string {
 func (*VPC) ProtoMessage() {}
 
 func (x *VPC) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[60]
+	mi := &file_agent_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6202,7 +6405,7 @@ func (x *VPC) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VPC.ProtoReflect.Descriptor instead.
 func (*VPC) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{60}
+	return file_agent_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *VPC) GetId() string {
@@ -6342,7 +6545,7 @@ type ACL struct {
 
 func (x *ACL) Reset() {
 	*x = ACL{}
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6354,7 +6557,7 @@ func (x *ACL) String() string {
 func (*ACL) ProtoMessage() {}
 
 func (x *ACL) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[61]
+	mi := &file_agent_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6367,7 +6570,7 @@ func (x *ACL) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACL.ProtoReflect.Descriptor instead.
 func (*ACL) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{61}
+	return file_agent_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ACL) GetId() string {
@@ -6405,7 +6608,7 @@ type ACLEntry struct {
 
 func (x *ACLEntry) Reset() {
 	*x = ACLEntry{}
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6417,7 +6620,7 @@ func (x *ACLEntry) String() string {
 func (*ACLEntry) ProtoMessage() {}
 
 func (x *ACLEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[62]
+	mi := &file_agent_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6430,7 +6633,7 @@ func (x *ACLEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ACLEntry.ProtoReflect.Descriptor instead.
 func (*ACLEntry) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{62}
+	return file_agent_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ACLEntry) GetEgress() bool {
@@ -6488,7 +6691,7 @@ type Peering struct {
 
 func (x *Peering) Reset() {
 	*x = Peering{}
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6500,7 +6703,7 @@ func (x *Peering) String() string {
 func (*Peering) ProtoMessage() {}
 
 func (x *Peering) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[63]
+	mi := &file_agent_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6513,7 +6716,7 @@ func (x *Peering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peering.ProtoReflect.Descriptor instead.
 func (*Peering) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{63}
+	return file_agent_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Peering) GetId() string {
@@ -6563,7 +6766,7 @@ type HostedZone struct {
 
 func (x *HostedZone) Reset() {
 	*x = HostedZone{}
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6575,7 +6778,7 @@ func (x *HostedZone) String() string {
 func (*HostedZone) ProtoMessage() {}
 
 func (x *HostedZone) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[64]
+	mi := &file_agent_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6588,7 +6791,7 @@ func (x *HostedZone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostedZone.ProtoReflect.Descriptor instead.
 func (*HostedZone) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{64}
+	return file_agent_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HostedZone) GetId() string {
@@ -6636,7 +6839,7 @@ type RecordSet struct {
 
 func (x *RecordSet) Reset() {
 	*x = RecordSet{}
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6648,7 +6851,7 @@ func (x *RecordSet) String() string {
 func (*RecordSet) ProtoMessage() {}
 
 func (x *RecordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[65]
+	mi := &file_agent_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6661,7 +6864,7 @@ func (x *RecordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecordSet.ProtoReflect.Descriptor instead.
 func (*RecordSet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{65}
+	return file_agent_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *RecordSet) GetZone() string {
@@ -6773,7 +6976,7 @@ type PrefixList struct {
 
 func (x *PrefixList) Reset() {
 	*x = PrefixList{}
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6785,7 +6988,7 @@ func (x *PrefixList) String() string {
 func (*PrefixList) ProtoMessage() {}
 
 func (x *PrefixList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[66]
+	mi := &file_agent_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6798,7 +7001,7 @@ func (x *PrefixList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrefixList.ProtoReflect.Descriptor instead.
 func (*PrefixList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{66}
+	return file_agent_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *PrefixList) GetId() string {
@@ -6841,7 +7044,7 @@ type Name struct {
 
 func (x *Name) Reset() {
 	*x = Name{}
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6853,7 +7056,7 @@ func (x *Name) String() string {
 func (*Name) ProtoMessage() {}
 
 func (x *Name) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[67]
+	mi := &file_agent_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6866,7 +7069,7 @@ func (x *Name) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Name.ProtoReflect.Descriptor instead.
 func (*Name) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{67}
+	return file_agent_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Name) GetHost() string {
@@ -6944,7 +7147,7 @@ type FlowLog struct {
 
 func (x *FlowLog) Reset() {
 	*x = FlowLog{}
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6956,7 +7159,7 @@ func (x *FlowLog) String() string {
 func (*FlowLog) ProtoMessage() {}
 
 func (x *FlowLog) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[68]
+	mi := &file_agent_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6969,7 +7172,7 @@ func (x *FlowLog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FlowLog.ProtoReflect.Descriptor instead.
 func (*FlowLog) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{68}
+	return file_agent_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *FlowLog) GetId() string {
@@ -7046,7 +7249,7 @@ type Mirror struct {
 
 func (x *Mirror) Reset() {
 	*x = Mirror{}
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7058,7 +7261,7 @@ func (x *Mirror) String() string {
 func (*Mirror) ProtoMessage() {}
 
 func (x *Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[69]
+	mi := &file_agent_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7071,7 +7274,7 @@ func (x *Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror.ProtoReflect.Descriptor instead.
 func (*Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69}
+	return file_agent_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Mirror) GetInterfaceId() string {
@@ -7103,7 +7306,7 @@ type Encryption struct {
 
 func (x *Encryption) Reset() {
 	*x = Encryption{}
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7115,7 +7318,7 @@ func (x *Encryption) String() string {
 func (*Encryption) ProtoMessage() {}
 
 func (x *Encryption) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[70]
+	mi := &file_agent_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7128,7 +7331,7 @@ func (x *Encryption) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption.ProtoReflect.Descriptor instead.
 func (*Encryption) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70}
+	return file_agent_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Encryption) GetStep() int64 {
@@ -7177,7 +7380,7 @@ type TunnelKey struct {
 
 func (x *TunnelKey) Reset() {
 	*x = TunnelKey{}
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7189,7 +7392,7 @@ func (x *TunnelKey) String() string {
 func (*TunnelKey) ProtoMessage() {}
 
 func (x *TunnelKey) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[71]
+	mi := &file_agent_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7202,7 +7405,7 @@ func (x *TunnelKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelKey.ProtoReflect.Descriptor instead.
 func (*TunnelKey) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{71}
+	return file_agent_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TunnelKey) GetGeneration() int64 {
@@ -7241,7 +7444,7 @@ type EncryptionStatus struct {
 
 func (x *EncryptionStatus) Reset() {
 	*x = EncryptionStatus{}
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7253,7 +7456,7 @@ func (x *EncryptionStatus) String() string {
 func (*EncryptionStatus) ProtoMessage() {}
 
 func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[72]
+	mi := &file_agent_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7266,7 +7469,7 @@ func (x *EncryptionStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncryptionStatus.ProtoReflect.Descriptor instead.
 func (*EncryptionStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{72}
+	return file_agent_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *EncryptionStatus) GetStep() int64 {
@@ -7325,7 +7528,7 @@ type DHCPOptions struct {
 
 func (x *DHCPOptions) Reset() {
 	*x = DHCPOptions{}
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7337,7 +7540,7 @@ func (x *DHCPOptions) String() string {
 func (*DHCPOptions) ProtoMessage() {}
 
 func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[73]
+	mi := &file_agent_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7350,7 +7553,7 @@ func (x *DHCPOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DHCPOptions.ProtoReflect.Descriptor instead.
 func (*DHCPOptions) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{73}
+	return file_agent_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *DHCPOptions) GetDomainName() string {
@@ -7405,7 +7608,7 @@ type Subnet struct {
 
 func (x *Subnet) Reset() {
 	*x = Subnet{}
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7417,7 +7620,7 @@ func (x *Subnet) String() string {
 func (*Subnet) ProtoMessage() {}
 
 func (x *Subnet) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[74]
+	mi := &file_agent_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7430,7 +7633,7 @@ func (x *Subnet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subnet.ProtoReflect.Descriptor instead.
 func (*Subnet) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{74}
+	return file_agent_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Subnet) GetId() string {
@@ -7506,7 +7709,7 @@ type Route struct {
 
 func (x *Route) Reset() {
 	*x = Route{}
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7518,7 +7721,7 @@ func (x *Route) String() string {
 func (*Route) ProtoMessage() {}
 
 func (x *Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[75]
+	mi := &file_agent_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7531,7 +7734,7 @@ func (x *Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Route.ProtoReflect.Descriptor instead.
 func (*Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{75}
+	return file_agent_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Route) GetDestination() string {
@@ -7560,7 +7763,7 @@ type Members struct {
 
 func (x *Members) Reset() {
 	*x = Members{}
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7572,7 +7775,7 @@ func (x *Members) String() string {
 func (*Members) ProtoMessage() {}
 
 func (x *Members) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[76]
+	mi := &file_agent_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7585,7 +7788,7 @@ func (x *Members) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Members.ProtoReflect.Descriptor instead.
 func (*Members) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{76}
+	return file_agent_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Members) GetAddresses() []string {
@@ -7613,7 +7816,7 @@ type Remote struct {
 
 func (x *Remote) Reset() {
 	*x = Remote{}
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7625,7 +7828,7 @@ func (x *Remote) String() string {
 func (*Remote) ProtoMessage() {}
 
 func (x *Remote) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[77]
+	mi := &file_agent_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7638,7 +7841,7 @@ func (x *Remote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remote.ProtoReflect.Descriptor instead.
 func (*Remote) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{77}
+	return file_agent_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Remote) GetId() string {
@@ -7727,7 +7930,7 @@ type Group struct {
 
 func (x *Group) Reset() {
 	*x = Group{}
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7739,7 +7942,7 @@ func (x *Group) String() string {
 func (*Group) ProtoMessage() {}
 
 func (x *Group) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[78]
+	mi := &file_agent_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7752,7 +7955,7 @@ func (x *Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Group.ProtoReflect.Descriptor instead.
 func (*Group) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{78}
+	return file_agent_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Group) GetId() string {
@@ -7822,7 +8025,7 @@ type Neighbour struct {
 
 func (x *Neighbour) Reset() {
 	*x = Neighbour{}
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7834,7 +8037,7 @@ func (x *Neighbour) String() string {
 func (*Neighbour) ProtoMessage() {}
 
 func (x *Neighbour) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[79]
+	mi := &file_agent_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7847,7 +8050,7 @@ func (x *Neighbour) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Neighbour.ProtoReflect.Descriptor instead.
 func (*Neighbour) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{79}
+	return file_agent_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Neighbour) GetId() string {
@@ -7915,7 +8118,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7927,7 +8130,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[80]
+	mi := &file_agent_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7940,7 +8143,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{80}
+	return file_agent_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Rule) GetId() string {
@@ -8016,7 +8219,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8028,7 +8231,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[81]
+	mi := &file_agent_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8041,7 +8244,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{81}
+	return file_agent_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Report) GetBoots() []*BootStatus {
@@ -8110,7 +8313,7 @@ type KeptGuests struct {
 
 func (x *KeptGuests) Reset() {
 	*x = KeptGuests{}
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8122,7 +8325,7 @@ func (x *KeptGuests) String() string {
 func (*KeptGuests) ProtoMessage() {}
 
 func (x *KeptGuests) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[82]
+	mi := &file_agent_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8135,7 +8338,7 @@ func (x *KeptGuests) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuests.ProtoReflect.Descriptor instead.
 func (*KeptGuests) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{82}
+	return file_agent_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *KeptGuests) GetGuests() []*KeptGuest {
@@ -8158,7 +8361,7 @@ type KeptGuest struct {
 
 func (x *KeptGuest) Reset() {
 	*x = KeptGuest{}
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8170,7 +8373,7 @@ func (x *KeptGuest) String() string {
 func (*KeptGuest) ProtoMessage() {}
 
 func (x *KeptGuest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[83]
+	mi := &file_agent_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8183,7 +8386,7 @@ func (x *KeptGuest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptGuest.ProtoReflect.Descriptor instead.
 func (*KeptGuest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{83}
+	return file_agent_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *KeptGuest) GetBoot() *Boot {
@@ -8239,7 +8442,7 @@ type HostStatus struct {
 
 func (x *HostStatus) Reset() {
 	*x = HostStatus{}
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8251,7 +8454,7 @@ func (x *HostStatus) String() string {
 func (*HostStatus) ProtoMessage() {}
 
 func (x *HostStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[84]
+	mi := &file_agent_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8264,7 +8467,7 @@ func (x *HostStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostStatus.ProtoReflect.Descriptor instead.
 func (*HostStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{84}
+	return file_agent_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *HostStatus) GetDiskMib() int64 {
@@ -8380,7 +8583,7 @@ type EdgeStatus struct {
 
 func (x *EdgeStatus) Reset() {
 	*x = EdgeStatus{}
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8392,7 +8595,7 @@ func (x *EdgeStatus) String() string {
 func (*EdgeStatus) ProtoMessage() {}
 
 func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[85]
+	mi := &file_agent_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8405,7 +8608,7 @@ func (x *EdgeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeStatus.ProtoReflect.Descriptor instead.
 func (*EdgeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{85}
+	return file_agent_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *EdgeStatus) GetBgp() []*BGPSession {
@@ -8462,7 +8665,7 @@ type BGPSession struct {
 
 func (x *BGPSession) Reset() {
 	*x = BGPSession{}
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8474,7 +8677,7 @@ func (x *BGPSession) String() string {
 func (*BGPSession) ProtoMessage() {}
 
 func (x *BGPSession) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[86]
+	mi := &file_agent_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8487,7 +8690,7 @@ func (x *BGPSession) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BGPSession.ProtoReflect.Descriptor instead.
 func (*BGPSession) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{86}
+	return file_agent_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *BGPSession) GetPeer() string {
@@ -8552,7 +8755,7 @@ type HostDevice struct {
 
 func (x *HostDevice) Reset() {
 	*x = HostDevice{}
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8564,7 +8767,7 @@ func (x *HostDevice) String() string {
 func (*HostDevice) ProtoMessage() {}
 
 func (x *HostDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[87]
+	mi := &file_agent_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8577,7 +8780,7 @@ func (x *HostDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostDevice.ProtoReflect.Descriptor instead.
 func (*HostDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{87}
+	return file_agent_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *HostDevice) GetKind() string {
@@ -8712,7 +8915,7 @@ type BootDevice struct {
 
 func (x *BootDevice) Reset() {
 	*x = BootDevice{}
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8724,7 +8927,7 @@ func (x *BootDevice) String() string {
 func (*BootDevice) ProtoMessage() {}
 
 func (x *BootDevice) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[88]
+	mi := &file_agent_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8737,7 +8940,7 @@ func (x *BootDevice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootDevice.ProtoReflect.Descriptor instead.
 func (*BootDevice) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{88}
+	return file_agent_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *BootDevice) GetKind() string {
@@ -8773,7 +8976,7 @@ type NATStatus struct {
 
 func (x *NATStatus) Reset() {
 	*x = NATStatus{}
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8785,7 +8988,7 @@ func (x *NATStatus) String() string {
 func (*NATStatus) ProtoMessage() {}
 
 func (x *NATStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[89]
+	mi := &file_agent_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8798,7 +9001,7 @@ func (x *NATStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NATStatus.ProtoReflect.Descriptor instead.
 func (*NATStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{89}
+	return file_agent_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *NATStatus) GetId() string {
@@ -8843,7 +9046,7 @@ type BootStatus struct {
 
 func (x *BootStatus) Reset() {
 	*x = BootStatus{}
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8855,7 +9058,7 @@ func (x *BootStatus) String() string {
 func (*BootStatus) ProtoMessage() {}
 
 func (x *BootStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[90]
+	mi := &file_agent_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8868,7 +9071,7 @@ func (x *BootStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BootStatus.ProtoReflect.Descriptor instead.
 func (*BootStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{90}
+	return file_agent_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *BootStatus) GetInstanceId() string {
@@ -9001,7 +9204,7 @@ type AttachmentStatus struct {
 
 func (x *AttachmentStatus) Reset() {
 	*x = AttachmentStatus{}
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9013,7 +9216,7 @@ func (x *AttachmentStatus) String() string {
 func (*AttachmentStatus) ProtoMessage() {}
 
 func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[91]
+	mi := &file_agent_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9026,7 +9229,7 @@ func (x *AttachmentStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AttachmentStatus.ProtoReflect.Descriptor instead.
 func (*AttachmentStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{91}
+	return file_agent_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *AttachmentStatus) GetId() string {
@@ -9054,7 +9257,7 @@ type Step struct {
 
 func (x *Step) Reset() {
 	*x = Step{}
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9066,7 +9269,7 @@ func (x *Step) String() string {
 func (*Step) ProtoMessage() {}
 
 func (x *Step) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[92]
+	mi := &file_agent_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9079,7 +9282,7 @@ func (x *Step) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Step.ProtoReflect.Descriptor instead.
 func (*Step) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{92}
+	return file_agent_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Step) GetName() string {
@@ -9103,6 +9306,220 @@ func (x *Step) GetDetail() string {
 	return ""
 }
 
+// VolumeLabel is the rest of what a server needs to record a volume again. The host only keeps it, for its Inventory.
+// Times are Unix nanoseconds by the state's clock, and 0 is never. The fields are those of model.Volume.
+type VolumeLabel struct {
+	state               protoimpl.MessageState `protogen:"open.v1"`
+	Account             string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"`
+	Region              string                 `protobuf:"bytes,2,opt,name=region,proto3" json:"region,omitempty"`
+	Zone                string                 `protobuf:"bytes,3,opt,name=zone,proto3" json:"zone,omitempty"`
+	Type                string                 `protobuf:"bytes,4,opt,name=type,proto3" json:"type,omitempty"`
+	Iops                int32                  `protobuf:"varint,5,opt,name=iops,proto3" json:"iops,omitempty"`
+	ThroughputMib       int32                  `protobuf:"varint,6,opt,name=throughput_mib,json=throughputMib,proto3" json:"throughput_mib,omitempty"`
+	Snapshot            string                 `protobuf:"bytes,7,opt,name=snapshot,proto3" json:"snapshot,omitempty"`
+	KmsKey              string                 `protobuf:"bytes,8,opt,name=kms_key,json=kmsKey,proto3" json:"kms_key,omitempty"`
+	DataKey             []byte                 `protobuf:"bytes,9,opt,name=data_key,json=dataKey,proto3" json:"data_key,omitempty"` // encrypted under the KMS key, which no host has
+	Instance            string                 `protobuf:"bytes,10,opt,name=instance,proto3" json:"instance,omitempty"`
+	Device              string                 `protobuf:"bytes,11,opt,name=device,proto3" json:"device,omitempty"`
+	DeleteOnTermination bool                   `protobuf:"varint,12,opt,name=delete_on_termination,json=deleteOnTermination,proto3" json:"delete_on_termination,omitempty"`
+	Attachment          string                 `protobuf:"bytes,13,opt,name=attachment,proto3" json:"attachment,omitempty"`
+	Hotplugged          bool                   `protobuf:"varint,14,opt,name=hotplugged,proto3" json:"hotplugged,omitempty"`
+	Created             int64                  `protobuf:"varint,15,opt,name=created,proto3" json:"created,omitempty"`
+	Attached            int64                  `protobuf:"varint,16,opt,name=attached,proto3" json:"attached,omitempty"`
+	Detached            int64                  `protobuf:"varint,17,opt,name=detached,proto3" json:"detached,omitempty"`
+	Filled              int64                  `protobuf:"varint,18,opt,name=filled,proto3" json:"filled,omitempty"`
+	Moves               int64                  `protobuf:"varint,19,opt,name=moves,proto3" json:"moves,omitempty"`
+	Ancestors           []string               `protobuf:"bytes,20,rep,name=ancestors,proto3" json:"ancestors,omitempty"`
+	Name                string                 `protobuf:"bytes,21,opt,name=name,proto3" json:"name,omitempty"`     // the tag Name
+	Origin              string                 `protobuf:"bytes,22,opt,name=origin,proto3" json:"origin,omitempty"` // the tag mica:origin
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
+}
+
+func (x *VolumeLabel) Reset() {
+	*x = VolumeLabel{}
+	mi := &file_agent_proto_msgTypes[95]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VolumeLabel) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VolumeLabel) ProtoMessage() {}
+
+func (x *VolumeLabel) ProtoReflect() protoreflect.Message {
+	mi := &file_agent_proto_msgTypes[95]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VolumeLabel.ProtoReflect.Descriptor instead.
+func (*VolumeLabel) Descriptor() ([]byte, []int) {
+	return file_agent_proto_rawDescGZIP(), []int{95}
+}
+
+func (x *VolumeLabel) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetZone() string {
+	if x != nil {
+		return x.Zone
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetType() string {
+	if x != nil {
+		return x.Type
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetIops() int32 {
+	if x != nil {
+		return x.Iops
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetThroughputMib() int32 {
+	if x != nil {
+		return x.ThroughputMib
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetSnapshot() string {
+	if x != nil {
+		return x.Snapshot
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetKmsKey() string {
+	if x != nil {
+		return x.KmsKey
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetDataKey() []byte {
+	if x != nil {
+		return x.DataKey
+	}
+	return nil
+}
+
+func (x *VolumeLabel) GetInstance() string {
+	if x != nil {
+		return x.Instance
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetDeleteOnTermination() bool {
+	if x != nil {
+		return x.DeleteOnTermination
+	}
+	return false
+}
+
+func (x *VolumeLabel) GetAttachment() string {
+	if x != nil {
+		return x.Attachment
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetHotplugged() bool {
+	if x != nil {
+		return x.Hotplugged
+	}
+	return false
+}
+
+func (x *VolumeLabel) GetCreated() int64 {
+	if x != nil {
+		return x.Created
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetAttached() int64 {
+	if x != nil {
+		return x.Attached
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetDetached() int64 {
+	if x != nil {
+		return x.Detached
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetFilled() int64 {
+	if x != nil {
+		return x.Filled
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetMoves() int64 {
+	if x != nil {
+		return x.Moves
+	}
+	return 0
+}
+
+func (x *VolumeLabel) GetAncestors() []string {
+	if x != nil {
+		return x.Ancestors
+	}
+	return nil
+}
+
+func (x *VolumeLabel) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *VolumeLabel) GetOrigin() string {
+	if x != nil {
+		return x.Origin
+	}
+	return ""
+}
+
 type VolumeStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -9120,7 +9537,7 @@ type VolumeStatus struct {
 
 func (x *VolumeStatus) Reset() {
 	*x = VolumeStatus{}
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9132,7 +9549,7 @@ func (x *VolumeStatus) String() string {
 func (*VolumeStatus) ProtoMessage() {}
 
 func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[93]
+	mi := &file_agent_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9145,7 +9562,7 @@ func (x *VolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeStatus.ProtoReflect.Descriptor instead.
 func (*VolumeStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{93}
+	return file_agent_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *VolumeStatus) GetId() string {
@@ -9235,7 +9652,7 @@ type SnapshotStatus struct {
 
 func (x *SnapshotStatus) Reset() {
 	*x = SnapshotStatus{}
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9247,7 +9664,7 @@ func (x *SnapshotStatus) String() string {
 func (*SnapshotStatus) ProtoMessage() {}
 
 func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[94]
+	mi := &file_agent_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9260,7 +9677,7 @@ func (x *SnapshotStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotStatus.ProtoReflect.Descriptor instead.
 func (*SnapshotStatus) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{94}
+	return file_agent_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *SnapshotStatus) GetId() string {
@@ -9408,7 +9825,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9420,7 +9837,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[95]
+	mi := &file_agent_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9433,7 +9850,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{95}
+	return file_agent_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Command) GetId() uint64 {
@@ -9873,7 +10290,7 @@ type GuestExec struct {
 
 func (x *GuestExec) Reset() {
 	*x = GuestExec{}
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9885,7 +10302,7 @@ func (x *GuestExec) String() string {
 func (*GuestExec) ProtoMessage() {}
 
 func (x *GuestExec) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[96]
+	mi := &file_agent_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9898,7 +10315,7 @@ func (x *GuestExec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GuestExec.ProtoReflect.Descriptor instead.
 func (*GuestExec) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{96}
+	return file_agent_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *GuestExec) GetInstanceId() string {
@@ -9934,7 +10351,7 @@ type OpenGuestStream struct {
 
 func (x *OpenGuestStream) Reset() {
 	*x = OpenGuestStream{}
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9946,7 +10363,7 @@ func (x *OpenGuestStream) String() string {
 func (*OpenGuestStream) ProtoMessage() {}
 
 func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[97]
+	mi := &file_agent_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9959,7 +10376,7 @@ func (x *OpenGuestStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGuestStream.ProtoReflect.Descriptor instead.
 func (*OpenGuestStream) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{97}
+	return file_agent_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *OpenGuestStream) GetExec() *GuestExec {
@@ -9986,7 +10403,7 @@ type Screenshot struct {
 
 func (x *Screenshot) Reset() {
 	*x = Screenshot{}
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9998,7 +10415,7 @@ func (x *Screenshot) String() string {
 func (*Screenshot) ProtoMessage() {}
 
 func (x *Screenshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[98]
+	mi := &file_agent_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10011,7 +10428,7 @@ func (x *Screenshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Screenshot.ProtoReflect.Descriptor instead.
 func (*Screenshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{98}
+	return file_agent_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Screenshot) GetInstanceId() string {
@@ -10030,7 +10447,7 @@ type Diagnose struct {
 
 func (x *Diagnose) Reset() {
 	*x = Diagnose{}
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10042,7 +10459,7 @@ func (x *Diagnose) String() string {
 func (*Diagnose) ProtoMessage() {}
 
 func (x *Diagnose) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[99]
+	mi := &file_agent_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10055,7 +10472,7 @@ func (x *Diagnose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Diagnose.ProtoReflect.Descriptor instead.
 func (*Diagnose) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{99}
+	return file_agent_proto_rawDescGZIP(), []int{102}
 }
 
 // ReadLoad asks for the load that the host has measured in the last period. The reply's data is a HostLoad. Only for
@@ -10069,7 +10486,7 @@ type ReadLoad struct {
 
 func (x *ReadLoad) Reset() {
 	*x = ReadLoad{}
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10081,7 +10498,7 @@ func (x *ReadLoad) String() string {
 func (*ReadLoad) ProtoMessage() {}
 
 func (x *ReadLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[100]
+	mi := &file_agent_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10094,7 +10511,7 @@ func (x *ReadLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadLoad.ProtoReflect.Descriptor instead.
 func (*ReadLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{100}
+	return file_agent_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *ReadLoad) GetPeriodMs() int64 {
@@ -10117,7 +10534,7 @@ type HostLoad struct {
 
 func (x *HostLoad) Reset() {
 	*x = HostLoad{}
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10129,7 +10546,7 @@ func (x *HostLoad) String() string {
 func (*HostLoad) ProtoMessage() {}
 
 func (x *HostLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[101]
+	mi := &file_agent_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10142,7 +10559,7 @@ func (x *HostLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad.ProtoReflect.Descriptor instead.
 func (*HostLoad) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101}
+	return file_agent_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *HostLoad) GetCpus() int32 {
@@ -10183,7 +10600,7 @@ type ReadVariables struct {
 
 func (x *ReadVariables) Reset() {
 	*x = ReadVariables{}
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10195,7 +10612,7 @@ func (x *ReadVariables) String() string {
 func (*ReadVariables) ProtoMessage() {}
 
 func (x *ReadVariables) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[102]
+	mi := &file_agent_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10208,7 +10625,7 @@ func (x *ReadVariables) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadVariables.ProtoReflect.Descriptor instead.
 func (*ReadVariables) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{102}
+	return file_agent_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *ReadVariables) GetInstanceId() string {
@@ -10236,7 +10653,7 @@ type UseRepository struct {
 
 func (x *UseRepository) Reset() {
 	*x = UseRepository{}
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10248,7 +10665,7 @@ func (x *UseRepository) String() string {
 func (*UseRepository) ProtoMessage() {}
 
 func (x *UseRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[103]
+	mi := &file_agent_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10261,7 +10678,7 @@ func (x *UseRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UseRepository.ProtoReflect.Descriptor instead.
 func (*UseRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{103}
+	return file_agent_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *UseRepository) GetPlace() string {
@@ -10316,7 +10733,7 @@ type RepositoryUsed struct {
 
 func (x *RepositoryUsed) Reset() {
 	*x = RepositoryUsed{}
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10328,7 +10745,7 @@ func (x *RepositoryUsed) String() string {
 func (*RepositoryUsed) ProtoMessage() {}
 
 func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[104]
+	mi := &file_agent_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10341,7 +10758,7 @@ func (x *RepositoryUsed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryUsed.ProtoReflect.Descriptor instead.
 func (*RepositoryUsed) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{104}
+	return file_agent_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *RepositoryUsed) GetCopied() []string {
@@ -10385,7 +10802,7 @@ type RepositoryCall struct {
 
 func (x *RepositoryCall) Reset() {
 	*x = RepositoryCall{}
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10397,7 +10814,7 @@ func (x *RepositoryCall) String() string {
 func (*RepositoryCall) ProtoMessage() {}
 
 func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[105]
+	mi := &file_agent_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10410,7 +10827,7 @@ func (x *RepositoryCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall.ProtoReflect.Descriptor instead.
 func (*RepositoryCall) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105}
+	return file_agent_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *RepositoryCall) GetPlace() string {
@@ -10644,7 +11061,7 @@ type RepositoryResult struct {
 
 func (x *RepositoryResult) Reset() {
 	*x = RepositoryResult{}
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10656,7 +11073,7 @@ func (x *RepositoryResult) String() string {
 func (*RepositoryResult) ProtoMessage() {}
 
 func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[106]
+	mi := &file_agent_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10669,7 +11086,7 @@ func (x *RepositoryResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryResult.ProtoReflect.Descriptor instead.
 func (*RepositoryResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{106}
+	return file_agent_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *RepositoryResult) GetId() string {
@@ -10746,7 +11163,7 @@ type SetAside struct {
 
 func (x *SetAside) Reset() {
 	*x = SetAside{}
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10758,7 +11175,7 @@ func (x *SetAside) String() string {
 func (*SetAside) ProtoMessage() {}
 
 func (x *SetAside) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[107]
+	mi := &file_agent_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10771,7 +11188,7 @@ func (x *SetAside) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetAside.ProtoReflect.Descriptor instead.
 func (*SetAside) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{107}
+	return file_agent_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *SetAside) GetVolumes() []string {
@@ -10792,7 +11209,7 @@ type MoveRepository struct {
 
 func (x *MoveRepository) Reset() {
 	*x = MoveRepository{}
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10804,7 +11221,7 @@ func (x *MoveRepository) String() string {
 func (*MoveRepository) ProtoMessage() {}
 
 func (x *MoveRepository) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[108]
+	mi := &file_agent_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10817,7 +11234,7 @@ func (x *MoveRepository) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveRepository.ProtoReflect.Descriptor instead.
 func (*MoveRepository) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{108}
+	return file_agent_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *MoveRepository) GetPlace() string {
@@ -10840,7 +11257,7 @@ type KeepState struct {
 
 func (x *KeepState) Reset() {
 	*x = KeepState{}
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10852,7 +11269,7 @@ func (x *KeepState) String() string {
 func (*KeepState) ProtoMessage() {}
 
 func (x *KeepState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[109]
+	mi := &file_agent_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10865,7 +11282,7 @@ func (x *KeepState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeepState.ProtoReflect.Descriptor instead.
 func (*KeepState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{109}
+	return file_agent_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *KeepState) GetName() string {
@@ -10910,7 +11327,7 @@ type VerifySnapshot struct {
 
 func (x *VerifySnapshot) Reset() {
 	*x = VerifySnapshot{}
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10922,7 +11339,7 @@ func (x *VerifySnapshot) String() string {
 func (*VerifySnapshot) ProtoMessage() {}
 
 func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[110]
+	mi := &file_agent_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10935,7 +11352,7 @@ func (x *VerifySnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerifySnapshot.ProtoReflect.Descriptor instead.
 func (*VerifySnapshot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{110}
+	return file_agent_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *VerifySnapshot) GetSnapshot() string {
@@ -10982,7 +11399,7 @@ type ListBlocks struct {
 
 func (x *ListBlocks) Reset() {
 	*x = ListBlocks{}
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10994,7 +11411,7 @@ func (x *ListBlocks) String() string {
 func (*ListBlocks) ProtoMessage() {}
 
 func (x *ListBlocks) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[111]
+	mi := &file_agent_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11007,7 +11424,7 @@ func (x *ListBlocks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBlocks.ProtoReflect.Descriptor instead.
 func (*ListBlocks) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{111}
+	return file_agent_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *ListBlocks) GetSnapshot() string {
@@ -11063,7 +11480,7 @@ type BlockList struct {
 
 func (x *BlockList) Reset() {
 	*x = BlockList{}
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11075,7 +11492,7 @@ func (x *BlockList) String() string {
 func (*BlockList) ProtoMessage() {}
 
 func (x *BlockList) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[112]
+	mi := &file_agent_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11088,7 +11505,7 @@ func (x *BlockList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockList.ProtoReflect.Descriptor instead.
 func (*BlockList) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{112}
+	return file_agent_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *BlockList) GetIndexes() []int64 {
@@ -11124,7 +11541,7 @@ type GetBlock struct {
 
 func (x *GetBlock) Reset() {
 	*x = GetBlock{}
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11136,7 +11553,7 @@ func (x *GetBlock) String() string {
 func (*GetBlock) ProtoMessage() {}
 
 func (x *GetBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[113]
+	mi := &file_agent_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11149,7 +11566,7 @@ func (x *GetBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetBlock.ProtoReflect.Descriptor instead.
 func (*GetBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{113}
+	return file_agent_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GetBlock) GetSnapshot() string {
@@ -11186,7 +11603,7 @@ type PutBlock struct {
 
 func (x *PutBlock) Reset() {
 	*x = PutBlock{}
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11198,7 +11615,7 @@ func (x *PutBlock) String() string {
 func (*PutBlock) ProtoMessage() {}
 
 func (x *PutBlock) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[114]
+	mi := &file_agent_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11211,7 +11628,7 @@ func (x *PutBlock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutBlock.ProtoReflect.Descriptor instead.
 func (*PutBlock) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{114}
+	return file_agent_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *PutBlock) GetSnapshot() string {
@@ -11253,7 +11670,7 @@ type EndKept struct {
 
 func (x *EndKept) Reset() {
 	*x = EndKept{}
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11265,7 +11682,7 @@ func (x *EndKept) String() string {
 func (*EndKept) ProtoMessage() {}
 
 func (x *EndKept) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[115]
+	mi := &file_agent_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11278,7 +11695,7 @@ func (x *EndKept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndKept.ProtoReflect.Descriptor instead.
 func (*EndKept) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{115}
+	return file_agent_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *EndKept) GetInstanceId() string {
@@ -11305,7 +11722,7 @@ type ConsoleOutput struct {
 
 func (x *ConsoleOutput) Reset() {
 	*x = ConsoleOutput{}
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11317,7 +11734,7 @@ func (x *ConsoleOutput) String() string {
 func (*ConsoleOutput) ProtoMessage() {}
 
 func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[116]
+	mi := &file_agent_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11330,7 +11747,7 @@ func (x *ConsoleOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsoleOutput.ProtoReflect.Descriptor instead.
 func (*ConsoleOutput) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{116}
+	return file_agent_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ConsoleOutput) GetInstanceId() string {
@@ -11357,7 +11774,7 @@ type OpenConsole struct {
 
 func (x *OpenConsole) Reset() {
 	*x = OpenConsole{}
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11369,7 +11786,7 @@ func (x *OpenConsole) String() string {
 func (*OpenConsole) ProtoMessage() {}
 
 func (x *OpenConsole) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[117]
+	mi := &file_agent_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11382,7 +11799,7 @@ func (x *OpenConsole) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenConsole.ProtoReflect.Descriptor instead.
 func (*OpenConsole) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{117}
+	return file_agent_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *OpenConsole) GetInstanceId() string {
@@ -11410,7 +11827,7 @@ type OpenScreen struct {
 
 func (x *OpenScreen) Reset() {
 	*x = OpenScreen{}
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11422,7 +11839,7 @@ func (x *OpenScreen) String() string {
 func (*OpenScreen) ProtoMessage() {}
 
 func (x *OpenScreen) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[118]
+	mi := &file_agent_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11435,7 +11852,7 @@ func (x *OpenScreen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenScreen.ProtoReflect.Descriptor instead.
 func (*OpenScreen) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{118}
+	return file_agent_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *OpenScreen) GetInstanceId() string {
@@ -11465,7 +11882,7 @@ type OpenTunnel struct {
 
 func (x *OpenTunnel) Reset() {
 	*x = OpenTunnel{}
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11477,7 +11894,7 @@ func (x *OpenTunnel) String() string {
 func (*OpenTunnel) ProtoMessage() {}
 
 func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[119]
+	mi := &file_agent_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11490,7 +11907,7 @@ func (x *OpenTunnel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenTunnel.ProtoReflect.Descriptor instead.
 func (*OpenTunnel) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{119}
+	return file_agent_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *OpenTunnel) GetTunnel() string {
@@ -11530,7 +11947,7 @@ type ExplainBoot struct {
 
 func (x *ExplainBoot) Reset() {
 	*x = ExplainBoot{}
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11542,7 +11959,7 @@ func (x *ExplainBoot) String() string {
 func (*ExplainBoot) ProtoMessage() {}
 
 func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[120]
+	mi := &file_agent_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11555,7 +11972,7 @@ func (x *ExplainBoot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainBoot.ProtoReflect.Descriptor instead.
 func (*ExplainBoot) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{120}
+	return file_agent_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ExplainBoot) GetInstanceId() string {
@@ -11582,7 +11999,7 @@ type Probe struct {
 
 func (x *Probe) Reset() {
 	*x = Probe{}
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11594,7 +12011,7 @@ func (x *Probe) String() string {
 func (*Probe) ProtoMessage() {}
 
 func (x *Probe) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[121]
+	mi := &file_agent_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11607,7 +12024,7 @@ func (x *Probe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Probe.ProtoReflect.Descriptor instead.
 func (*Probe) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{121}
+	return file_agent_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Probe) GetVpcId() string {
@@ -11681,7 +12098,7 @@ type ProbeResult struct {
 
 func (x *ProbeResult) Reset() {
 	*x = ProbeResult{}
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11693,7 +12110,7 @@ func (x *ProbeResult) String() string {
 func (*ProbeResult) ProtoMessage() {}
 
 func (x *ProbeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[122]
+	mi := &file_agent_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11706,7 +12123,7 @@ func (x *ProbeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProbeResult.ProtoReflect.Descriptor instead.
 func (*ProbeResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{122}
+	return file_agent_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ProbeResult) GetSourcePort() int32 {
@@ -11764,7 +12181,7 @@ type Counter struct {
 
 func (x *Counter) Reset() {
 	*x = Counter{}
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11776,7 +12193,7 @@ func (x *Counter) String() string {
 func (*Counter) ProtoMessage() {}
 
 func (x *Counter) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[123]
+	mi := &file_agent_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11789,7 +12206,7 @@ func (x *Counter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counter.ProtoReflect.Descriptor instead.
 func (*Counter) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{123}
+	return file_agent_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Counter) GetVpcId() string {
@@ -11831,7 +12248,7 @@ type Watch struct {
 
 func (x *Watch) Reset() {
 	*x = Watch{}
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11843,7 +12260,7 @@ func (x *Watch) String() string {
 func (*Watch) ProtoMessage() {}
 
 func (x *Watch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[124]
+	mi := &file_agent_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11856,7 +12273,7 @@ func (x *Watch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Watch.ProtoReflect.Descriptor instead.
 func (*Watch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{124}
+	return file_agent_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Watch) GetName() string {
@@ -11919,7 +12336,7 @@ type EndWatch struct {
 
 func (x *EndWatch) Reset() {
 	*x = EndWatch{}
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11931,7 +12348,7 @@ func (x *EndWatch) String() string {
 func (*EndWatch) ProtoMessage() {}
 
 func (x *EndWatch) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[125]
+	mi := &file_agent_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11944,7 +12361,7 @@ func (x *EndWatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWatch.ProtoReflect.Descriptor instead.
 func (*EndWatch) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{125}
+	return file_agent_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *EndWatch) GetName() string {
@@ -11977,7 +12394,7 @@ type WatchResult struct {
 
 func (x *WatchResult) Reset() {
 	*x = WatchResult{}
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11989,7 +12406,7 @@ func (x *WatchResult) String() string {
 func (*WatchResult) ProtoMessage() {}
 
 func (x *WatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[126]
+	mi := &file_agent_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12002,7 +12419,7 @@ func (x *WatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchResult.ProtoReflect.Descriptor instead.
 func (*WatchResult) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{126}
+	return file_agent_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *WatchResult) GetArrived() string {
@@ -12067,7 +12484,7 @@ type Sighting struct {
 
 func (x *Sighting) Reset() {
 	*x = Sighting{}
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12079,7 +12496,7 @@ func (x *Sighting) String() string {
 func (*Sighting) ProtoMessage() {}
 
 func (x *Sighting) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[127]
+	mi := &file_agent_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12092,7 +12509,7 @@ func (x *Sighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sighting.ProtoReflect.Descriptor instead.
 func (*Sighting) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{127}
+	return file_agent_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *Sighting) GetLink() string {
@@ -12135,7 +12552,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12147,7 +12564,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[128]
+	mi := &file_agent_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12160,7 +12577,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{128}
+	return file_agent_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Reply) GetId() uint64 {
@@ -12204,7 +12621,7 @@ type Chunk struct {
 
 func (x *Chunk) Reset() {
 	*x = Chunk{}
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12216,7 +12633,7 @@ func (x *Chunk) String() string {
 func (*Chunk) ProtoMessage() {}
 
 func (x *Chunk) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[129]
+	mi := &file_agent_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12229,7 +12646,7 @@ func (x *Chunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chunk.ProtoReflect.Descriptor instead.
 func (*Chunk) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{129}
+	return file_agent_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Chunk) GetTunnel() string {
@@ -12281,7 +12698,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12293,7 +12710,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[130]
+	mi := &file_agent_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12306,7 +12723,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{130}
+	return file_agent_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Visitor) GetEndpointNode() string {
@@ -12345,7 +12762,7 @@ type TrustRequest struct {
 
 func (x *TrustRequest) Reset() {
 	*x = TrustRequest{}
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12357,7 +12774,7 @@ func (x *TrustRequest) String() string {
 func (*TrustRequest) ProtoMessage() {}
 
 func (x *TrustRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[131]
+	mi := &file_agent_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12370,7 +12787,7 @@ func (x *TrustRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustRequest.ProtoReflect.Descriptor instead.
 func (*TrustRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{131}
+	return file_agent_proto_rawDescGZIP(), []int{134}
 }
 
 type TrustReply struct {
@@ -12382,7 +12799,7 @@ type TrustReply struct {
 
 func (x *TrustReply) Reset() {
 	*x = TrustReply{}
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12394,7 +12811,7 @@ func (x *TrustReply) String() string {
 func (*TrustReply) ProtoMessage() {}
 
 func (x *TrustReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[132]
+	mi := &file_agent_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12407,7 +12824,7 @@ func (x *TrustReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TrustReply.ProtoReflect.Descriptor instead.
 func (*TrustReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{132}
+	return file_agent_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *TrustReply) GetPem() []byte {
@@ -12428,7 +12845,7 @@ type CredentialsRequest struct {
 
 func (x *CredentialsRequest) Reset() {
 	*x = CredentialsRequest{}
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12440,7 +12857,7 @@ func (x *CredentialsRequest) String() string {
 func (*CredentialsRequest) ProtoMessage() {}
 
 func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[133]
+	mi := &file_agent_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12453,7 +12870,7 @@ func (x *CredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialsRequest.ProtoReflect.Descriptor instead.
 func (*CredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{133}
+	return file_agent_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *CredentialsRequest) GetHostId() string {
@@ -12485,7 +12902,7 @@ type RoleCredentials struct {
 
 func (x *RoleCredentials) Reset() {
 	*x = RoleCredentials{}
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12497,7 +12914,7 @@ func (x *RoleCredentials) String() string {
 func (*RoleCredentials) ProtoMessage() {}
 
 func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[134]
+	mi := &file_agent_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12510,7 +12927,7 @@ func (x *RoleCredentials) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoleCredentials.ProtoReflect.Descriptor instead.
 func (*RoleCredentials) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{134}
+	return file_agent_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *RoleCredentials) GetRole() string {
@@ -12566,7 +12983,7 @@ type ConnectKeysRequest struct {
 
 func (x *ConnectKeysRequest) Reset() {
 	*x = ConnectKeysRequest{}
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12578,7 +12995,7 @@ func (x *ConnectKeysRequest) String() string {
 func (*ConnectKeysRequest) ProtoMessage() {}
 
 func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[135]
+	mi := &file_agent_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12591,7 +13008,7 @@ func (x *ConnectKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysRequest.ProtoReflect.Descriptor instead.
 func (*ConnectKeysRequest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{135}
+	return file_agent_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *ConnectKeysRequest) GetHostId() string {
@@ -12621,7 +13038,7 @@ type ConnectKeysReply struct {
 
 func (x *ConnectKeysReply) Reset() {
 	*x = ConnectKeysReply{}
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12633,7 +13050,7 @@ func (x *ConnectKeysReply) String() string {
 func (*ConnectKeysReply) ProtoMessage() {}
 
 func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[136]
+	mi := &file_agent_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12646,7 +13063,7 @@ func (x *ConnectKeysReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectKeysReply.ProtoReflect.Descriptor instead.
 func (*ConnectKeysReply) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{136}
+	return file_agent_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ConnectKeysReply) GetKeys() map[string]string {
@@ -12680,7 +13097,7 @@ type NUMANode_HugePages struct {
 
 func (x *NUMANode_HugePages) Reset() {
 	*x = NUMANode_HugePages{}
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12692,7 +13109,7 @@ func (x *NUMANode_HugePages) String() string {
 func (*NUMANode_HugePages) ProtoMessage() {}
 
 func (x *NUMANode_HugePages) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[138]
+	mi := &file_agent_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12741,7 +13158,7 @@ type Balancer_Listener struct {
 
 func (x *Balancer_Listener) Reset() {
 	*x = Balancer_Listener{}
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12753,7 +13170,7 @@ func (x *Balancer_Listener) String() string {
 func (*Balancer_Listener) ProtoMessage() {}
 
 func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[142]
+	mi := &file_agent_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12766,7 +13183,7 @@ func (x *Balancer_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Listener.ProtoReflect.Descriptor instead.
 func (*Balancer_Listener) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 3}
+	return file_agent_proto_rawDescGZIP(), []int{41, 3}
 }
 
 func (x *Balancer_Listener) GetProtocol() string {
@@ -12863,7 +13280,7 @@ type Balancer_Route struct {
 
 func (x *Balancer_Route) Reset() {
 	*x = Balancer_Route{}
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12875,7 +13292,7 @@ func (x *Balancer_Route) String() string {
 func (*Balancer_Route) ProtoMessage() {}
 
 func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[143]
+	mi := &file_agent_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12888,7 +13305,7 @@ func (x *Balancer_Route) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Route.ProtoReflect.Descriptor instead.
 func (*Balancer_Route) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 4}
+	return file_agent_proto_rawDescGZIP(), []int{41, 4}
 }
 
 func (x *Balancer_Route) GetConditions() []*Balancer_Condition {
@@ -12964,7 +13381,7 @@ type Balancer_Rewrite struct {
 
 func (x *Balancer_Rewrite) Reset() {
 	*x = Balancer_Rewrite{}
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12976,7 +13393,7 @@ func (x *Balancer_Rewrite) String() string {
 func (*Balancer_Rewrite) ProtoMessage() {}
 
 func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[144]
+	mi := &file_agent_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12989,7 +13406,7 @@ func (x *Balancer_Rewrite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Rewrite.ProtoReflect.Descriptor instead.
 func (*Balancer_Rewrite) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 5}
+	return file_agent_proto_rawDescGZIP(), []int{41, 5}
 }
 
 func (x *Balancer_Rewrite) GetRegex() string {
@@ -13018,7 +13435,7 @@ type Balancer_Condition struct {
 
 func (x *Balancer_Condition) Reset() {
 	*x = Balancer_Condition{}
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13030,7 +13447,7 @@ func (x *Balancer_Condition) String() string {
 func (*Balancer_Condition) ProtoMessage() {}
 
 func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[145]
+	mi := &file_agent_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13043,7 +13460,7 @@ func (x *Balancer_Condition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Condition.ProtoReflect.Descriptor instead.
 func (*Balancer_Condition) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 6}
+	return file_agent_proto_rawDescGZIP(), []int{41, 6}
 }
 
 func (x *Balancer_Condition) GetField() string {
@@ -13084,7 +13501,7 @@ type Balancer_Share struct {
 
 func (x *Balancer_Share) Reset() {
 	*x = Balancer_Share{}
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13096,7 +13513,7 @@ func (x *Balancer_Share) String() string {
 func (*Balancer_Share) ProtoMessage() {}
 
 func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[146]
+	mi := &file_agent_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13109,7 +13526,7 @@ func (x *Balancer_Share) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Share.ProtoReflect.Descriptor instead.
 func (*Balancer_Share) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 7}
+	return file_agent_proto_rawDescGZIP(), []int{41, 7}
 }
 
 func (x *Balancer_Share) GetGroup() string {
@@ -13141,7 +13558,7 @@ type Balancer_TargetGroup struct {
 
 func (x *Balancer_TargetGroup) Reset() {
 	*x = Balancer_TargetGroup{}
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13153,7 +13570,7 @@ func (x *Balancer_TargetGroup) String() string {
 func (*Balancer_TargetGroup) ProtoMessage() {}
 
 func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[147]
+	mi := &file_agent_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13166,7 +13583,7 @@ func (x *Balancer_TargetGroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_TargetGroup.ProtoReflect.Descriptor instead.
 func (*Balancer_TargetGroup) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 8}
+	return file_agent_proto_rawDescGZIP(), []int{41, 8}
 }
 
 func (x *Balancer_TargetGroup) GetArn() string {
@@ -13234,7 +13651,7 @@ type Balancer_Check struct {
 
 func (x *Balancer_Check) Reset() {
 	*x = Balancer_Check{}
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13246,7 +13663,7 @@ func (x *Balancer_Check) String() string {
 func (*Balancer_Check) ProtoMessage() {}
 
 func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[148]
+	mi := &file_agent_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13259,7 +13676,7 @@ func (x *Balancer_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Check.ProtoReflect.Descriptor instead.
 func (*Balancer_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 9}
+	return file_agent_proto_rawDescGZIP(), []int{41, 9}
 }
 
 func (x *Balancer_Check) GetProtocol() string {
@@ -13332,7 +13749,7 @@ type Balancer_Target struct {
 
 func (x *Balancer_Target) Reset() {
 	*x = Balancer_Target{}
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13344,7 +13761,7 @@ func (x *Balancer_Target) String() string {
 func (*Balancer_Target) ProtoMessage() {}
 
 func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[149]
+	mi := &file_agent_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13357,7 +13774,7 @@ func (x *Balancer_Target) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Balancer_Target.ProtoReflect.Descriptor instead.
 func (*Balancer_Target) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{39, 10}
+	return file_agent_proto_rawDescGZIP(), []int{41, 10}
 }
 
 func (x *Balancer_Target) GetId() string {
@@ -13413,7 +13830,7 @@ type NodeStatus_Health struct {
 
 func (x *NodeStatus_Health) Reset() {
 	*x = NodeStatus_Health{}
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13425,7 +13842,7 @@ func (x *NodeStatus_Health) String() string {
 func (*NodeStatus_Health) ProtoMessage() {}
 
 func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[153]
+	mi := &file_agent_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13438,7 +13855,7 @@ func (x *NodeStatus_Health) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Health.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Health) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{42, 1}
+	return file_agent_proto_rawDescGZIP(), []int{44, 1}
 }
 
 func (x *NodeStatus_Health) GetState() string {
@@ -13476,7 +13893,7 @@ type Mirror_Session struct {
 
 func (x *Mirror_Session) Reset() {
 	*x = Mirror_Session{}
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13488,7 +13905,7 @@ func (x *Mirror_Session) String() string {
 func (*Mirror_Session) ProtoMessage() {}
 
 func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[156]
+	mi := &file_agent_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13501,7 +13918,7 @@ func (x *Mirror_Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Session.ProtoReflect.Descriptor instead.
 func (*Mirror_Session) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 0}
+	return file_agent_proto_rawDescGZIP(), []int{71, 0}
 }
 
 func (x *Mirror_Session) GetId() string {
@@ -13561,7 +13978,7 @@ type Mirror_Rule struct {
 
 func (x *Mirror_Rule) Reset() {
 	*x = Mirror_Rule{}
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13573,7 +13990,7 @@ func (x *Mirror_Rule) String() string {
 func (*Mirror_Rule) ProtoMessage() {}
 
 func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[157]
+	mi := &file_agent_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13586,7 +14003,7 @@ func (x *Mirror_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Rule.ProtoReflect.Descriptor instead.
 func (*Mirror_Rule) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 1}
+	return file_agent_proto_rawDescGZIP(), []int{71, 1}
 }
 
 func (x *Mirror_Rule) GetEgress() bool {
@@ -13648,7 +14065,7 @@ type Mirror_Ports struct {
 
 func (x *Mirror_Ports) Reset() {
 	*x = Mirror_Ports{}
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13660,7 +14077,7 @@ func (x *Mirror_Ports) String() string {
 func (*Mirror_Ports) ProtoMessage() {}
 
 func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[158]
+	mi := &file_agent_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13673,7 +14090,7 @@ func (x *Mirror_Ports) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mirror_Ports.ProtoReflect.Descriptor instead.
 func (*Mirror_Ports) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{69, 2}
+	return file_agent_proto_rawDescGZIP(), []int{71, 2}
 }
 
 func (x *Mirror_Ports) GetFrom() int32 {
@@ -13702,7 +14119,7 @@ type Encryption_Peer struct {
 
 func (x *Encryption_Peer) Reset() {
 	*x = Encryption_Peer{}
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13714,7 +14131,7 @@ func (x *Encryption_Peer) String() string {
 func (*Encryption_Peer) ProtoMessage() {}
 
 func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[159]
+	mi := &file_agent_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13727,7 +14144,7 @@ func (x *Encryption_Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Encryption_Peer.ProtoReflect.Descriptor instead.
 func (*Encryption_Peer) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{70, 0}
+	return file_agent_proto_rawDescGZIP(), []int{72, 0}
 }
 
 func (x *Encryption_Peer) GetHostId() string {
@@ -13769,7 +14186,7 @@ type HostLoad_Sample struct {
 
 func (x *HostLoad_Sample) Reset() {
 	*x = HostLoad_Sample{}
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13781,7 +14198,7 @@ func (x *HostLoad_Sample) String() string {
 func (*HostLoad_Sample) ProtoMessage() {}
 
 func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[160]
+	mi := &file_agent_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13794,7 +14211,7 @@ func (x *HostLoad_Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Sample.ProtoReflect.Descriptor instead.
 func (*HostLoad_Sample) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101, 0}
+	return file_agent_proto_rawDescGZIP(), []int{104, 0}
 }
 
 func (x *HostLoad_Sample) GetLengthMs() int64 {
@@ -13831,7 +14248,7 @@ type HostLoad_Guest struct {
 
 func (x *HostLoad_Guest) Reset() {
 	*x = HostLoad_Guest{}
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13843,7 +14260,7 @@ func (x *HostLoad_Guest) String() string {
 func (*HostLoad_Guest) ProtoMessage() {}
 
 func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[161]
+	mi := &file_agent_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13856,7 +14273,7 @@ func (x *HostLoad_Guest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostLoad_Guest.ProtoReflect.Descriptor instead.
 func (*HostLoad_Guest) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{101, 1}
+	return file_agent_proto_rawDescGZIP(), []int{104, 1}
 }
 
 func (x *HostLoad_Guest) GetInstanceId() string {
@@ -13899,7 +14316,7 @@ type RepositoryCall_Blob struct {
 
 func (x *RepositoryCall_Blob) Reset() {
 	*x = RepositoryCall_Blob{}
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13911,7 +14328,7 @@ func (x *RepositoryCall_Blob) String() string {
 func (*RepositoryCall_Blob) ProtoMessage() {}
 
 func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[163]
+	mi := &file_agent_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13924,7 +14341,7 @@ func (x *RepositoryCall_Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blob.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blob) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 0}
+	return file_agent_proto_rawDescGZIP(), []int{108, 0}
 }
 
 func (x *RepositoryCall_Blob) GetFolder() string {
@@ -13958,7 +14375,7 @@ type RepositoryCall_Blobs struct {
 
 func (x *RepositoryCall_Blobs) Reset() {
 	*x = RepositoryCall_Blobs{}
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13970,7 +14387,7 @@ func (x *RepositoryCall_Blobs) String() string {
 func (*RepositoryCall_Blobs) ProtoMessage() {}
 
 func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[164]
+	mi := &file_agent_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13983,7 +14400,7 @@ func (x *RepositoryCall_Blobs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Blobs.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Blobs) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 1}
+	return file_agent_proto_rawDescGZIP(), []int{108, 1}
 }
 
 func (x *RepositoryCall_Blobs) GetFolder() string {
@@ -14011,7 +14428,7 @@ type RepositoryCall_Inspect struct {
 
 func (x *RepositoryCall_Inspect) Reset() {
 	*x = RepositoryCall_Inspect{}
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14023,7 +14440,7 @@ func (x *RepositoryCall_Inspect) String() string {
 func (*RepositoryCall_Inspect) ProtoMessage() {}
 
 func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[165]
+	mi := &file_agent_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14036,7 +14453,7 @@ func (x *RepositoryCall_Inspect) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Inspect.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Inspect) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 2}
+	return file_agent_proto_rawDescGZIP(), []int{108, 2}
 }
 
 func (x *RepositoryCall_Inspect) GetCreate() bool {
@@ -14063,7 +14480,7 @@ type RepositoryCall_Claim struct {
 
 func (x *RepositoryCall_Claim) Reset() {
 	*x = RepositoryCall_Claim{}
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14075,7 +14492,7 @@ func (x *RepositoryCall_Claim) String() string {
 func (*RepositoryCall_Claim) ProtoMessage() {}
 
 func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[166]
+	mi := &file_agent_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14088,7 +14505,7 @@ func (x *RepositoryCall_Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Claim.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Claim) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 3}
+	return file_agent_proto_rawDescGZIP(), []int{108, 3}
 }
 
 func (x *RepositoryCall_Claim) GetPrevious() string {
@@ -14108,7 +14525,7 @@ type RepositoryCall_PutState struct {
 
 func (x *RepositoryCall_PutState) Reset() {
 	*x = RepositoryCall_PutState{}
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14120,7 +14537,7 @@ func (x *RepositoryCall_PutState) String() string {
 func (*RepositoryCall_PutState) ProtoMessage() {}
 
 func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[167]
+	mi := &file_agent_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14133,7 +14550,7 @@ func (x *RepositoryCall_PutState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_PutState.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_PutState) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 4}
+	return file_agent_proto_rawDescGZIP(), []int{108, 4}
 }
 
 func (x *RepositoryCall_PutState) GetName() string {
@@ -14160,7 +14577,7 @@ type RepositoryCall_Delete struct {
 
 func (x *RepositoryCall_Delete) Reset() {
 	*x = RepositoryCall_Delete{}
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14172,7 +14589,7 @@ func (x *RepositoryCall_Delete) String() string {
 func (*RepositoryCall_Delete) ProtoMessage() {}
 
 func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[168]
+	mi := &file_agent_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14185,7 +14602,7 @@ func (x *RepositoryCall_Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Delete.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Delete) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 5}
+	return file_agent_proto_rawDescGZIP(), []int{108, 5}
 }
 
 func (x *RepositoryCall_Delete) GetStates() []string {
@@ -14216,7 +14633,7 @@ type RepositoryCall_Check struct {
 
 func (x *RepositoryCall_Check) Reset() {
 	*x = RepositoryCall_Check{}
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14228,7 +14645,7 @@ func (x *RepositoryCall_Check) String() string {
 func (*RepositoryCall_Check) ProtoMessage() {}
 
 func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[169]
+	mi := &file_agent_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14241,7 +14658,7 @@ func (x *RepositoryCall_Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Check.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Check) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 6}
+	return file_agent_proto_rawDescGZIP(), []int{108, 6}
 }
 
 func (x *RepositoryCall_Check) GetFolder() string {
@@ -14292,7 +14709,7 @@ type RepositoryCall_StoreImage struct {
 
 func (x *RepositoryCall_StoreImage) Reset() {
 	*x = RepositoryCall_StoreImage{}
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14304,7 +14721,7 @@ func (x *RepositoryCall_StoreImage) String() string {
 func (*RepositoryCall_StoreImage) ProtoMessage() {}
 
 func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[170]
+	mi := &file_agent_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14317,7 +14734,7 @@ func (x *RepositoryCall_StoreImage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_StoreImage.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_StoreImage) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 7}
+	return file_agent_proto_rawDescGZIP(), []int{108, 7}
 }
 
 func (x *RepositoryCall_StoreImage) GetDigest() string {
@@ -14361,7 +14778,7 @@ type RepositoryCall_Mirror struct {
 
 func (x *RepositoryCall_Mirror) Reset() {
 	*x = RepositoryCall_Mirror{}
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14373,7 +14790,7 @@ func (x *RepositoryCall_Mirror) String() string {
 func (*RepositoryCall_Mirror) ProtoMessage() {}
 
 func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
-	mi := &file_agent_proto_msgTypes[171]
+	mi := &file_agent_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14386,7 +14803,7 @@ func (x *RepositoryCall_Mirror) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepositoryCall_Mirror.ProtoReflect.Descriptor instead.
 func (*RepositoryCall_Mirror) Descriptor() ([]byte, []int) {
-	return file_agent_proto_rawDescGZIP(), []int{105, 8}
+	return file_agent_proto_rawDescGZIP(), []int{108, 8}
 }
 
 func (x *RepositoryCall_Mirror) GetPlace() string {
@@ -14449,20 +14866,24 @@ const file_agent_proto_rawDesc = "" +
 	"\x04task\x18\x02 \x01(\tR\x04task\x12\x12\n" +
 	"\x04size\x18\x03 \x01(\x03R\x04size\x12\x12\n" +
 	"\x04data\x18\x04 \x01(\fR\x04data\"\b\n" +
-	"\x06Stored\"\xda\x01\n" +
+	"\x06Stored\"\x95\x02\n" +
 	"\tFromAgent\x12,\n" +
 	"\x05hello\x18\x01 \x01(\v2\x14.mica.agent.v1.HelloH\x00R\x05hello\x128\n" +
 	"\theartbeat\x18\x02 \x01(\v2\x18.mica.agent.v1.HeartbeatH\x00R\theartbeat\x12/\n" +
 	"\x06report\x18\x03 \x01(\v2\x15.mica.agent.v1.ReportH\x00R\x06report\x12,\n" +
-	"\x05reply\x18\x04 \x01(\v2\x14.mica.agent.v1.ReplyH\x00R\x05replyB\x06\n" +
-	"\x04kind\"\xc3\x02\n" +
+	"\x05reply\x18\x04 \x01(\v2\x14.mica.agent.v1.ReplyH\x00R\x05reply\x129\n" +
+	"\tinventory\x18\xf8\n" +
+	" \x01(\v2\x18.mica.agent.v1.InventoryH\x00R\tinventoryB\x06\n" +
+	"\x04kind\"\xed\x02\n" +
 	"\aToAgent\x122\n" +
 	"\awelcome\x18\x01 \x01(\v2\x16.mica.agent.v1.WelcomeH\x00R\awelcome\x12/\n" +
 	"\x06update\x18\x02 \x01(\v2\x15.mica.agent.v1.UpdateH\x00R\x06update\x122\n" +
 	"\acommand\x18\x03 \x01(\v2\x16.mica.agent.v1.CommandH\x00R\acommand\x12,\n" +
 	"\x05lease\x18\x04 \x01(\v2\x14.mica.agent.v1.LeaseH\x00R\x05lease\x125\n" +
 	"\bredirect\x18\x05 \x01(\v2\x17.mica.agent.v1.RedirectH\x00R\bredirect\x122\n" +
-	"\aservers\x18\x06 \x01(\v2\x16.mica.agent.v1.ServersH\x00R\aserversB\x06\n" +
+	"\aservers\x18\x06 \x01(\v2\x16.mica.agent.v1.ServersH\x00R\aservers\x12(\n" +
+	"\x0esend_inventory\x18\xf8\n" +
+	" \x01(\bH\x00R\rsendInventoryB\x06\n" +
 	"\x04kind\"U\n" +
 	"\bRedirect\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12/\n" +
@@ -14474,7 +14895,7 @@ const file_agent_proto_rawDesc = "" +
 	"\x06Server\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x12\n" +
-	"\x04keys\x18< \x03(\tR\x04keys\"\xf8\x04\n" +
+	"\x04keys\x18< \x03(\tR\x04keys\"\xc8\x05\n" +
 	"\x05Hello\x12\x17\n" +
 	"\ahost_id\x18\x01 \x01(\tR\x06hostId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -14502,7 +14923,11 @@ const file_agent_proto_rawDesc = "" +
 	"\x05parts\x18\x8e\x02 \x01(\bR\x05parts\x12\x12\n" +
 	"\x04flat\x18n \x01(\bR\x04flat\x12\x1b\n" +
 	"\bfeatures\x18\xf4\x03 \x03(\tR\bfeatures\x12\x1d\n" +
-	"\ttransfers\x18\x90\x03 \x01(\bR\ttransfers\x12\x14\n" +
+	"\ttransfers\x18\x90\x03 \x01(\bR\ttransfers\x121\n" +
+	"\ahistory\x18\xf8\n" +
+	" \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x1b\n" +
+	"\brejoined\x18\xf9\n" +
+	" \x01(\bR\brejoined\x12\x14\n" +
 	"\x05alone\x18o \x01(\bR\x05alone\"\xc4\x01\n" +
 	"\bNUMANode\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x05R\x02id\x12\x12\n" +
@@ -14512,11 +14937,25 @@ const file_agent_proto_rawDesc = "" +
 	"huge_pages\x18\x04 \x03(\v2!.mica.agent.v1.NUMANode.HugePagesR\thugePages\x1a<\n" +
 	"\tHugePages\x12\x19\n" +
 	"\bsize_kib\x18\x01 \x01(\x03R\asizeKib\x12\x14\n" +
-	"\x05count\x18\x02 \x01(\x03R\x05count\"|\n" +
+	"\x05count\x18\x02 \x01(\x03R\x05count\"\x9a\x01\n" +
 	"\aWelcome\x12\x1b\n" +
 	"\tserver_id\x18\x01 \x01(\tR\bserverId\x12!\n" +
 	"\fheartbeat_ms\x18\x02 \x01(\x03R\vheartbeatMs\x121\n" +
-	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\"K\n" +
+	"\ahistory\x18\xc8\x01 \x01(\v2\x16.mica.agent.v1.HistoryR\ahistory\x12\x1c\n" +
+	"\tset_aside\x18\xf8\n" +
+	" \x03(\tR\bsetAside\"k\n" +
+	"\tInventory\x12/\n" +
+	"\avolumes\x18\x01 \x03(\v2\x15.mica.agent.v1.VolumeR\avolumes\x12-\n" +
+	"\x05boots\x18\x02 \x03(\v2\x17.mica.agent.v1.LastBootR\x05boots\"\xca\x01\n" +
+	"\bLastBoot\x12\x1f\n" +
+	"\vinstance_id\x18\x01 \x01(\tR\n" +
+	"instanceId\x12\x14\n" +
+	"\x05epoch\x18\x02 \x01(\x03R\x05epoch\x12\x1d\n" +
+	"\n" +
+	"last_epoch\x18\x03 \x01(\x03R\tlastEpoch\x12\x14\n" +
+	"\x05cause\x18\x04 \x01(\tR\x05cause\x12!\n" +
+	"\fdisk_deleted\x18\x05 \x01(\bR\vdiskDeleted\x12/\n" +
+	"\bassigned\x18\x06 \x01(\v2\x13.mica.agent.v1.BootR\bassigned\"K\n" +
 	"\aHistory\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x12\x14\n" +
 	"\x05epoch\x18\x02 \x01(\x03R\x05epoch\x12\x10\n" +
@@ -14965,7 +15404,7 @@ const file_agent_proto_rawDesc = "" +
 	"\vAddressMeta\x12\x1d\n" +
 	"\n" +
 	"private_ip\x18\x01 \x01(\tR\tprivateIp\x12\x1b\n" +
-	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xf7\x05\n" +
+	"\tpublic_ip\x18\x02 \x01(\tR\bpublicIp\"\xaa\x06\n" +
 	"\x06Volume\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\fimage_digest\x18\x02 \x01(\tR\vimageDigest\x12\x19\n" +
@@ -14993,7 +15432,9 @@ const file_agent_proto_rawDesc = "" +
 	"\breplaces\x18\x95\n" +
 	" \x01(\tR\breplaces\x12\x19\n" +
 	"\amissing\x18\x96\n" +
-	" \x01(\bR\amissing\x12.\n" +
+	" \x01(\bR\amissing\x121\n" +
+	"\x05label\x18\xf8\n" +
+	" \x01(\v2\x1a.mica.agent.v1.VolumeLabelR\x05label\x12.\n" +
 	"\x04from\x18\xb6\x01 \x01(\v2\x19.mica.agent.v1.VolumeFromR\x04from\x12\x0f\n" +
 	"\x02to\x18\xb7\x01 \x01(\tR\x02to\"7\n" +
 	"\n" +
@@ -15405,7 +15846,35 @@ const file_agent_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12 \n" +
 	"\fat_unix_nano\x18\x02 \x01(\x03R\n" +
 	"atUnixNano\x12\x16\n" +
-	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xc3\x02\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"\xe4\x04\n" +
+	"\vVolumeLabel\x12\x18\n" +
+	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x16\n" +
+	"\x06region\x18\x02 \x01(\tR\x06region\x12\x12\n" +
+	"\x04zone\x18\x03 \x01(\tR\x04zone\x12\x12\n" +
+	"\x04type\x18\x04 \x01(\tR\x04type\x12\x12\n" +
+	"\x04iops\x18\x05 \x01(\x05R\x04iops\x12%\n" +
+	"\x0ethroughput_mib\x18\x06 \x01(\x05R\rthroughputMib\x12\x1a\n" +
+	"\bsnapshot\x18\a \x01(\tR\bsnapshot\x12\x17\n" +
+	"\akms_key\x18\b \x01(\tR\x06kmsKey\x12\x19\n" +
+	"\bdata_key\x18\t \x01(\fR\adataKey\x12\x1a\n" +
+	"\binstance\x18\n" +
+	" \x01(\tR\binstance\x12\x16\n" +
+	"\x06device\x18\v \x01(\tR\x06device\x122\n" +
+	"\x15delete_on_termination\x18\f \x01(\bR\x13deleteOnTermination\x12\x1e\n" +
+	"\n" +
+	"attachment\x18\r \x01(\tR\n" +
+	"attachment\x12\x1e\n" +
+	"\n" +
+	"hotplugged\x18\x0e \x01(\bR\n" +
+	"hotplugged\x12\x18\n" +
+	"\acreated\x18\x0f \x01(\x03R\acreated\x12\x1a\n" +
+	"\battached\x18\x10 \x01(\x03R\battached\x12\x1a\n" +
+	"\bdetached\x18\x11 \x01(\x03R\bdetached\x12\x16\n" +
+	"\x06filled\x18\x12 \x01(\x03R\x06filled\x12\x14\n" +
+	"\x05moves\x18\x13 \x01(\x03R\x05moves\x12\x1c\n" +
+	"\tancestors\x18\x14 \x03(\tR\tancestors\x12\x12\n" +
+	"\x04name\x18\x15 \x01(\tR\x04name\x12\x16\n" +
+	"\x06origin\x18\x16 \x01(\tR\x06origin\"\xc3\x02\n" +
 	"\fVolumeStatus\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x127\n" +
 	"\x05state\x18\x02 \x01(\x0e2!.mica.agent.v1.VolumeStatus.StateR\x05state\x12\x18\n" +
@@ -15784,7 +16253,7 @@ func file_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 174)
+var file_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 177)
 var file_agent_proto_goTypes = []any{
 	(Boot_Want)(0),                    // 0: mica.agent.v1.Boot.Want
 	(Hardware_Nested)(0),              // 1: mica.agent.v1.Hardware.Nested
@@ -15808,378 +16277,387 @@ var file_agent_proto_goTypes = []any{
 	(*Hello)(nil),                     // 19: mica.agent.v1.Hello
 	(*NUMANode)(nil),                  // 20: mica.agent.v1.NUMANode
 	(*Welcome)(nil),                   // 21: mica.agent.v1.Welcome
-	(*History)(nil),                   // 22: mica.agent.v1.History
-	(*Heartbeat)(nil),                 // 23: mica.agent.v1.Heartbeat
-	(*Lease)(nil),                     // 24: mica.agent.v1.Lease
-	(*Update)(nil),                    // 25: mica.agent.v1.Update
-	(*Item)(nil),                      // 26: mica.agent.v1.Item
-	(*Boot)(nil),                      // 27: mica.agent.v1.Boot
-	(*Hardware)(nil),                  // 28: mica.agent.v1.Hardware
-	(*Pinning)(nil),                   // 29: mica.agent.v1.Pinning
-	(*Peripherals)(nil),               // 30: mica.agent.v1.Peripherals
-	(*CPUModel)(nil),                  // 31: mica.agent.v1.CPUModel
-	(*Processor)(nil),                 // 32: mica.agent.v1.Processor
-	(*Template)(nil),                  // 33: mica.agent.v1.Template
-	(*TemplateStatus)(nil),            // 34: mica.agent.v1.TemplateStatus
-	(*Disk)(nil),                      // 35: mica.agent.v1.Disk
-	(*From)(nil),                      // 36: mica.agent.v1.From
-	(*To)(nil),                        // 37: mica.agent.v1.To
-	(*Interface)(nil),                 // 38: mica.agent.v1.Interface
-	(*LAN)(nil),                       // 39: mica.agent.v1.LAN
-	(*LANStatus)(nil),                 // 40: mica.agent.v1.LANStatus
-	(*PrivateAddress)(nil),            // 41: mica.agent.v1.PrivateAddress
-	(*NATGateway)(nil),                // 42: mica.agent.v1.NATGateway
-	(*ClientVPN)(nil),                 // 43: mica.agent.v1.ClientVPN
-	(*VPNConnections)(nil),            // 44: mica.agent.v1.VPNConnections
-	(*VPNConnectionList)(nil),         // 45: mica.agent.v1.VPNConnectionList
-	(*VPNConnection)(nil),             // 46: mica.agent.v1.VPNConnection
-	(*Balancer)(nil),                  // 47: mica.agent.v1.Balancer
-	(*ServiceLink)(nil),               // 48: mica.agent.v1.ServiceLink
-	(*Forwarder)(nil),                 // 49: mica.agent.v1.Forwarder
-	(*NodeStatus)(nil),                // 50: mica.agent.v1.NodeStatus
-	(*Metadata)(nil),                  // 51: mica.agent.v1.Metadata
-	(*InstanceProfile)(nil),           // 52: mica.agent.v1.InstanceProfile
-	(*InterfaceMeta)(nil),             // 53: mica.agent.v1.InterfaceMeta
-	(*AddressMeta)(nil),               // 54: mica.agent.v1.AddressMeta
-	(*Volume)(nil),                    // 55: mica.agent.v1.Volume
-	(*KeyRequest)(nil),                // 56: mica.agent.v1.KeyRequest
-	(*DataKey)(nil),                   // 57: mica.agent.v1.DataKey
-	(*VolumeFrom)(nil),                // 58: mica.agent.v1.VolumeFrom
-	(*PeerRepository)(nil),            // 59: mica.agent.v1.PeerRepository
-	(*CopySnapshots)(nil),             // 60: mica.agent.v1.CopySnapshots
-	(*RemoveSnapshots)(nil),           // 61: mica.agent.v1.RemoveSnapshots
-	(*Snapshot)(nil),                  // 62: mica.agent.v1.Snapshot
-	(*Import)(nil),                    // 63: mica.agent.v1.Import
-	(*Appliance)(nil),                 // 64: mica.agent.v1.Appliance
-	(*Export)(nil),                    // 65: mica.agent.v1.Export
-	(*Upload)(nil),                    // 66: mica.agent.v1.Upload
-	(*Line)(nil),                      // 67: mica.agent.v1.Line
-	(*VPC)(nil),                       // 68: mica.agent.v1.VPC
-	(*ACL)(nil),                       // 69: mica.agent.v1.ACL
-	(*ACLEntry)(nil),                  // 70: mica.agent.v1.ACLEntry
-	(*Peering)(nil),                   // 71: mica.agent.v1.Peering
-	(*HostedZone)(nil),                // 72: mica.agent.v1.HostedZone
-	(*RecordSet)(nil),                 // 73: mica.agent.v1.RecordSet
-	(*PrefixList)(nil),                // 74: mica.agent.v1.PrefixList
-	(*Name)(nil),                      // 75: mica.agent.v1.Name
-	(*FlowLog)(nil),                   // 76: mica.agent.v1.FlowLog
-	(*Mirror)(nil),                    // 77: mica.agent.v1.Mirror
-	(*Encryption)(nil),                // 78: mica.agent.v1.Encryption
-	(*TunnelKey)(nil),                 // 79: mica.agent.v1.TunnelKey
-	(*EncryptionStatus)(nil),          // 80: mica.agent.v1.EncryptionStatus
-	(*DHCPOptions)(nil),               // 81: mica.agent.v1.DHCPOptions
-	(*Subnet)(nil),                    // 82: mica.agent.v1.Subnet
-	(*Route)(nil),                     // 83: mica.agent.v1.Route
-	(*Members)(nil),                   // 84: mica.agent.v1.Members
-	(*Remote)(nil),                    // 85: mica.agent.v1.Remote
-	(*Group)(nil),                     // 86: mica.agent.v1.Group
-	(*Neighbour)(nil),                 // 87: mica.agent.v1.Neighbour
-	(*Rule)(nil),                      // 88: mica.agent.v1.Rule
-	(*Report)(nil),                    // 89: mica.agent.v1.Report
-	(*KeptGuests)(nil),                // 90: mica.agent.v1.KeptGuests
-	(*KeptGuest)(nil),                 // 91: mica.agent.v1.KeptGuest
-	(*HostStatus)(nil),                // 92: mica.agent.v1.HostStatus
-	(*EdgeStatus)(nil),                // 93: mica.agent.v1.EdgeStatus
-	(*BGPSession)(nil),                // 94: mica.agent.v1.BGPSession
-	(*HostDevice)(nil),                // 95: mica.agent.v1.HostDevice
-	(*BootDevice)(nil),                // 96: mica.agent.v1.BootDevice
-	(*NATStatus)(nil),                 // 97: mica.agent.v1.NATStatus
-	(*BootStatus)(nil),                // 98: mica.agent.v1.BootStatus
-	(*AttachmentStatus)(nil),          // 99: mica.agent.v1.AttachmentStatus
-	(*Step)(nil),                      // 100: mica.agent.v1.Step
-	(*VolumeStatus)(nil),              // 101: mica.agent.v1.VolumeStatus
-	(*SnapshotStatus)(nil),            // 102: mica.agent.v1.SnapshotStatus
-	(*Command)(nil),                   // 103: mica.agent.v1.Command
-	(*GuestExec)(nil),                 // 104: mica.agent.v1.GuestExec
-	(*OpenGuestStream)(nil),           // 105: mica.agent.v1.OpenGuestStream
-	(*Screenshot)(nil),                // 106: mica.agent.v1.Screenshot
-	(*Diagnose)(nil),                  // 107: mica.agent.v1.Diagnose
-	(*ReadLoad)(nil),                  // 108: mica.agent.v1.ReadLoad
-	(*HostLoad)(nil),                  // 109: mica.agent.v1.HostLoad
-	(*ReadVariables)(nil),             // 110: mica.agent.v1.ReadVariables
-	(*UseRepository)(nil),             // 111: mica.agent.v1.UseRepository
-	(*RepositoryUsed)(nil),            // 112: mica.agent.v1.RepositoryUsed
-	(*RepositoryCall)(nil),            // 113: mica.agent.v1.RepositoryCall
-	(*RepositoryResult)(nil),          // 114: mica.agent.v1.RepositoryResult
-	(*SetAside)(nil),                  // 115: mica.agent.v1.SetAside
-	(*MoveRepository)(nil),            // 116: mica.agent.v1.MoveRepository
-	(*KeepState)(nil),                 // 117: mica.agent.v1.KeepState
-	(*VerifySnapshot)(nil),            // 118: mica.agent.v1.VerifySnapshot
-	(*ListBlocks)(nil),                // 119: mica.agent.v1.ListBlocks
-	(*BlockList)(nil),                 // 120: mica.agent.v1.BlockList
-	(*GetBlock)(nil),                  // 121: mica.agent.v1.GetBlock
-	(*PutBlock)(nil),                  // 122: mica.agent.v1.PutBlock
-	(*EndKept)(nil),                   // 123: mica.agent.v1.EndKept
-	(*ConsoleOutput)(nil),             // 124: mica.agent.v1.ConsoleOutput
-	(*OpenConsole)(nil),               // 125: mica.agent.v1.OpenConsole
-	(*OpenScreen)(nil),                // 126: mica.agent.v1.OpenScreen
-	(*OpenTunnel)(nil),                // 127: mica.agent.v1.OpenTunnel
-	(*ExplainBoot)(nil),               // 128: mica.agent.v1.ExplainBoot
-	(*Probe)(nil),                     // 129: mica.agent.v1.Probe
-	(*ProbeResult)(nil),               // 130: mica.agent.v1.ProbeResult
-	(*Counter)(nil),                   // 131: mica.agent.v1.Counter
-	(*Watch)(nil),                     // 132: mica.agent.v1.Watch
-	(*EndWatch)(nil),                  // 133: mica.agent.v1.EndWatch
-	(*WatchResult)(nil),               // 134: mica.agent.v1.WatchResult
-	(*Sighting)(nil),                  // 135: mica.agent.v1.Sighting
-	(*Reply)(nil),                     // 136: mica.agent.v1.Reply
-	(*Chunk)(nil),                     // 137: mica.agent.v1.Chunk
-	(*Visitor)(nil),                   // 138: mica.agent.v1.Visitor
-	(*TrustRequest)(nil),              // 139: mica.agent.v1.TrustRequest
-	(*TrustReply)(nil),                // 140: mica.agent.v1.TrustReply
-	(*CredentialsRequest)(nil),        // 141: mica.agent.v1.CredentialsRequest
-	(*RoleCredentials)(nil),           // 142: mica.agent.v1.RoleCredentials
-	(*ConnectKeysRequest)(nil),        // 143: mica.agent.v1.ConnectKeysRequest
-	(*ConnectKeysReply)(nil),          // 144: mica.agent.v1.ConnectKeysReply
-	nil,                               // 145: mica.agent.v1.Measurement.ValuesEntry
-	(*NUMANode_HugePages)(nil),        // 146: mica.agent.v1.NUMANode.HugePages
-	nil,                               // 147: mica.agent.v1.Balancer.AttributesEntry
-	nil,                               // 148: mica.agent.v1.Balancer.PeersEntry
-	nil,                               // 149: mica.agent.v1.Balancer.LogTokensEntry
-	(*Balancer_Listener)(nil),         // 150: mica.agent.v1.Balancer.Listener
-	(*Balancer_Route)(nil),            // 151: mica.agent.v1.Balancer.Route
-	(*Balancer_Rewrite)(nil),          // 152: mica.agent.v1.Balancer.Rewrite
-	(*Balancer_Condition)(nil),        // 153: mica.agent.v1.Balancer.Condition
-	(*Balancer_Share)(nil),            // 154: mica.agent.v1.Balancer.Share
-	(*Balancer_TargetGroup)(nil),      // 155: mica.agent.v1.Balancer.TargetGroup
-	(*Balancer_Check)(nil),            // 156: mica.agent.v1.Balancer.Check
-	(*Balancer_Target)(nil),           // 157: mica.agent.v1.Balancer.Target
-	nil,                               // 158: mica.agent.v1.Balancer.Listener.AttributesEntry
-	nil,                               // 159: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	nil,                               // 160: mica.agent.v1.NodeStatus.TargetsEntry
-	(*NodeStatus_Health)(nil),         // 161: mica.agent.v1.NodeStatus.Health
-	nil,                               // 162: mica.agent.v1.Metadata.TagsEntry
-	nil,                               // 163: mica.agent.v1.Metadata.NoticesEntry
-	(*Mirror_Session)(nil),            // 164: mica.agent.v1.Mirror.Session
-	(*Mirror_Rule)(nil),               // 165: mica.agent.v1.Mirror.Rule
-	(*Mirror_Ports)(nil),              // 166: mica.agent.v1.Mirror.Ports
-	(*Encryption_Peer)(nil),           // 167: mica.agent.v1.Encryption.Peer
-	(*HostLoad_Sample)(nil),           // 168: mica.agent.v1.HostLoad.Sample
-	(*HostLoad_Guest)(nil),            // 169: mica.agent.v1.HostLoad.Guest
-	nil,                               // 170: mica.agent.v1.RepositoryUsed.LeftEntry
-	(*RepositoryCall_Blob)(nil),       // 171: mica.agent.v1.RepositoryCall.Blob
-	(*RepositoryCall_Blobs)(nil),      // 172: mica.agent.v1.RepositoryCall.Blobs
-	(*RepositoryCall_Inspect)(nil),    // 173: mica.agent.v1.RepositoryCall.Inspect
-	(*RepositoryCall_Claim)(nil),      // 174: mica.agent.v1.RepositoryCall.Claim
-	(*RepositoryCall_PutState)(nil),   // 175: mica.agent.v1.RepositoryCall.PutState
-	(*RepositoryCall_Delete)(nil),     // 176: mica.agent.v1.RepositoryCall.Delete
-	(*RepositoryCall_Check)(nil),      // 177: mica.agent.v1.RepositoryCall.Check
-	(*RepositoryCall_StoreImage)(nil), // 178: mica.agent.v1.RepositoryCall.StoreImage
-	(*RepositoryCall_Mirror)(nil),     // 179: mica.agent.v1.RepositoryCall.Mirror
-	nil,                               // 180: mica.agent.v1.ConnectKeysReply.KeysEntry
-	nil,                               // 181: mica.agent.v1.ConnectKeysReply.StaplesEntry
+	(*Inventory)(nil),                 // 22: mica.agent.v1.Inventory
+	(*LastBoot)(nil),                  // 23: mica.agent.v1.LastBoot
+	(*History)(nil),                   // 24: mica.agent.v1.History
+	(*Heartbeat)(nil),                 // 25: mica.agent.v1.Heartbeat
+	(*Lease)(nil),                     // 26: mica.agent.v1.Lease
+	(*Update)(nil),                    // 27: mica.agent.v1.Update
+	(*Item)(nil),                      // 28: mica.agent.v1.Item
+	(*Boot)(nil),                      // 29: mica.agent.v1.Boot
+	(*Hardware)(nil),                  // 30: mica.agent.v1.Hardware
+	(*Pinning)(nil),                   // 31: mica.agent.v1.Pinning
+	(*Peripherals)(nil),               // 32: mica.agent.v1.Peripherals
+	(*CPUModel)(nil),                  // 33: mica.agent.v1.CPUModel
+	(*Processor)(nil),                 // 34: mica.agent.v1.Processor
+	(*Template)(nil),                  // 35: mica.agent.v1.Template
+	(*TemplateStatus)(nil),            // 36: mica.agent.v1.TemplateStatus
+	(*Disk)(nil),                      // 37: mica.agent.v1.Disk
+	(*From)(nil),                      // 38: mica.agent.v1.From
+	(*To)(nil),                        // 39: mica.agent.v1.To
+	(*Interface)(nil),                 // 40: mica.agent.v1.Interface
+	(*LAN)(nil),                       // 41: mica.agent.v1.LAN
+	(*LANStatus)(nil),                 // 42: mica.agent.v1.LANStatus
+	(*PrivateAddress)(nil),            // 43: mica.agent.v1.PrivateAddress
+	(*NATGateway)(nil),                // 44: mica.agent.v1.NATGateway
+	(*ClientVPN)(nil),                 // 45: mica.agent.v1.ClientVPN
+	(*VPNConnections)(nil),            // 46: mica.agent.v1.VPNConnections
+	(*VPNConnectionList)(nil),         // 47: mica.agent.v1.VPNConnectionList
+	(*VPNConnection)(nil),             // 48: mica.agent.v1.VPNConnection
+	(*Balancer)(nil),                  // 49: mica.agent.v1.Balancer
+	(*ServiceLink)(nil),               // 50: mica.agent.v1.ServiceLink
+	(*Forwarder)(nil),                 // 51: mica.agent.v1.Forwarder
+	(*NodeStatus)(nil),                // 52: mica.agent.v1.NodeStatus
+	(*Metadata)(nil),                  // 53: mica.agent.v1.Metadata
+	(*InstanceProfile)(nil),           // 54: mica.agent.v1.InstanceProfile
+	(*InterfaceMeta)(nil),             // 55: mica.agent.v1.InterfaceMeta
+	(*AddressMeta)(nil),               // 56: mica.agent.v1.AddressMeta
+	(*Volume)(nil),                    // 57: mica.agent.v1.Volume
+	(*KeyRequest)(nil),                // 58: mica.agent.v1.KeyRequest
+	(*DataKey)(nil),                   // 59: mica.agent.v1.DataKey
+	(*VolumeFrom)(nil),                // 60: mica.agent.v1.VolumeFrom
+	(*PeerRepository)(nil),            // 61: mica.agent.v1.PeerRepository
+	(*CopySnapshots)(nil),             // 62: mica.agent.v1.CopySnapshots
+	(*RemoveSnapshots)(nil),           // 63: mica.agent.v1.RemoveSnapshots
+	(*Snapshot)(nil),                  // 64: mica.agent.v1.Snapshot
+	(*Import)(nil),                    // 65: mica.agent.v1.Import
+	(*Appliance)(nil),                 // 66: mica.agent.v1.Appliance
+	(*Export)(nil),                    // 67: mica.agent.v1.Export
+	(*Upload)(nil),                    // 68: mica.agent.v1.Upload
+	(*Line)(nil),                      // 69: mica.agent.v1.Line
+	(*VPC)(nil),                       // 70: mica.agent.v1.VPC
+	(*ACL)(nil),                       // 71: mica.agent.v1.ACL
+	(*ACLEntry)(nil),                  // 72: mica.agent.v1.ACLEntry
+	(*Peering)(nil),                   // 73: mica.agent.v1.Peering
+	(*HostedZone)(nil),                // 74: mica.agent.v1.HostedZone
+	(*RecordSet)(nil),                 // 75: mica.agent.v1.RecordSet
+	(*PrefixList)(nil),                // 76: mica.agent.v1.PrefixList
+	(*Name)(nil),                      // 77: mica.agent.v1.Name
+	(*FlowLog)(nil),                   // 78: mica.agent.v1.FlowLog
+	(*Mirror)(nil),                    // 79: mica.agent.v1.Mirror
+	(*Encryption)(nil),                // 80: mica.agent.v1.Encryption
+	(*TunnelKey)(nil),                 // 81: mica.agent.v1.TunnelKey
+	(*EncryptionStatus)(nil),          // 82: mica.agent.v1.EncryptionStatus
+	(*DHCPOptions)(nil),               // 83: mica.agent.v1.DHCPOptions
+	(*Subnet)(nil),                    // 84: mica.agent.v1.Subnet
+	(*Route)(nil),                     // 85: mica.agent.v1.Route
+	(*Members)(nil),                   // 86: mica.agent.v1.Members
+	(*Remote)(nil),                    // 87: mica.agent.v1.Remote
+	(*Group)(nil),                     // 88: mica.agent.v1.Group
+	(*Neighbour)(nil),                 // 89: mica.agent.v1.Neighbour
+	(*Rule)(nil),                      // 90: mica.agent.v1.Rule
+	(*Report)(nil),                    // 91: mica.agent.v1.Report
+	(*KeptGuests)(nil),                // 92: mica.agent.v1.KeptGuests
+	(*KeptGuest)(nil),                 // 93: mica.agent.v1.KeptGuest
+	(*HostStatus)(nil),                // 94: mica.agent.v1.HostStatus
+	(*EdgeStatus)(nil),                // 95: mica.agent.v1.EdgeStatus
+	(*BGPSession)(nil),                // 96: mica.agent.v1.BGPSession
+	(*HostDevice)(nil),                // 97: mica.agent.v1.HostDevice
+	(*BootDevice)(nil),                // 98: mica.agent.v1.BootDevice
+	(*NATStatus)(nil),                 // 99: mica.agent.v1.NATStatus
+	(*BootStatus)(nil),                // 100: mica.agent.v1.BootStatus
+	(*AttachmentStatus)(nil),          // 101: mica.agent.v1.AttachmentStatus
+	(*Step)(nil),                      // 102: mica.agent.v1.Step
+	(*VolumeLabel)(nil),               // 103: mica.agent.v1.VolumeLabel
+	(*VolumeStatus)(nil),              // 104: mica.agent.v1.VolumeStatus
+	(*SnapshotStatus)(nil),            // 105: mica.agent.v1.SnapshotStatus
+	(*Command)(nil),                   // 106: mica.agent.v1.Command
+	(*GuestExec)(nil),                 // 107: mica.agent.v1.GuestExec
+	(*OpenGuestStream)(nil),           // 108: mica.agent.v1.OpenGuestStream
+	(*Screenshot)(nil),                // 109: mica.agent.v1.Screenshot
+	(*Diagnose)(nil),                  // 110: mica.agent.v1.Diagnose
+	(*ReadLoad)(nil),                  // 111: mica.agent.v1.ReadLoad
+	(*HostLoad)(nil),                  // 112: mica.agent.v1.HostLoad
+	(*ReadVariables)(nil),             // 113: mica.agent.v1.ReadVariables
+	(*UseRepository)(nil),             // 114: mica.agent.v1.UseRepository
+	(*RepositoryUsed)(nil),            // 115: mica.agent.v1.RepositoryUsed
+	(*RepositoryCall)(nil),            // 116: mica.agent.v1.RepositoryCall
+	(*RepositoryResult)(nil),          // 117: mica.agent.v1.RepositoryResult
+	(*SetAside)(nil),                  // 118: mica.agent.v1.SetAside
+	(*MoveRepository)(nil),            // 119: mica.agent.v1.MoveRepository
+	(*KeepState)(nil),                 // 120: mica.agent.v1.KeepState
+	(*VerifySnapshot)(nil),            // 121: mica.agent.v1.VerifySnapshot
+	(*ListBlocks)(nil),                // 122: mica.agent.v1.ListBlocks
+	(*BlockList)(nil),                 // 123: mica.agent.v1.BlockList
+	(*GetBlock)(nil),                  // 124: mica.agent.v1.GetBlock
+	(*PutBlock)(nil),                  // 125: mica.agent.v1.PutBlock
+	(*EndKept)(nil),                   // 126: mica.agent.v1.EndKept
+	(*ConsoleOutput)(nil),             // 127: mica.agent.v1.ConsoleOutput
+	(*OpenConsole)(nil),               // 128: mica.agent.v1.OpenConsole
+	(*OpenScreen)(nil),                // 129: mica.agent.v1.OpenScreen
+	(*OpenTunnel)(nil),                // 130: mica.agent.v1.OpenTunnel
+	(*ExplainBoot)(nil),               // 131: mica.agent.v1.ExplainBoot
+	(*Probe)(nil),                     // 132: mica.agent.v1.Probe
+	(*ProbeResult)(nil),               // 133: mica.agent.v1.ProbeResult
+	(*Counter)(nil),                   // 134: mica.agent.v1.Counter
+	(*Watch)(nil),                     // 135: mica.agent.v1.Watch
+	(*EndWatch)(nil),                  // 136: mica.agent.v1.EndWatch
+	(*WatchResult)(nil),               // 137: mica.agent.v1.WatchResult
+	(*Sighting)(nil),                  // 138: mica.agent.v1.Sighting
+	(*Reply)(nil),                     // 139: mica.agent.v1.Reply
+	(*Chunk)(nil),                     // 140: mica.agent.v1.Chunk
+	(*Visitor)(nil),                   // 141: mica.agent.v1.Visitor
+	(*TrustRequest)(nil),              // 142: mica.agent.v1.TrustRequest
+	(*TrustReply)(nil),                // 143: mica.agent.v1.TrustReply
+	(*CredentialsRequest)(nil),        // 144: mica.agent.v1.CredentialsRequest
+	(*RoleCredentials)(nil),           // 145: mica.agent.v1.RoleCredentials
+	(*ConnectKeysRequest)(nil),        // 146: mica.agent.v1.ConnectKeysRequest
+	(*ConnectKeysReply)(nil),          // 147: mica.agent.v1.ConnectKeysReply
+	nil,                               // 148: mica.agent.v1.Measurement.ValuesEntry
+	(*NUMANode_HugePages)(nil),        // 149: mica.agent.v1.NUMANode.HugePages
+	nil,                               // 150: mica.agent.v1.Balancer.AttributesEntry
+	nil,                               // 151: mica.agent.v1.Balancer.PeersEntry
+	nil,                               // 152: mica.agent.v1.Balancer.LogTokensEntry
+	(*Balancer_Listener)(nil),         // 153: mica.agent.v1.Balancer.Listener
+	(*Balancer_Route)(nil),            // 154: mica.agent.v1.Balancer.Route
+	(*Balancer_Rewrite)(nil),          // 155: mica.agent.v1.Balancer.Rewrite
+	(*Balancer_Condition)(nil),        // 156: mica.agent.v1.Balancer.Condition
+	(*Balancer_Share)(nil),            // 157: mica.agent.v1.Balancer.Share
+	(*Balancer_TargetGroup)(nil),      // 158: mica.agent.v1.Balancer.TargetGroup
+	(*Balancer_Check)(nil),            // 159: mica.agent.v1.Balancer.Check
+	(*Balancer_Target)(nil),           // 160: mica.agent.v1.Balancer.Target
+	nil,                               // 161: mica.agent.v1.Balancer.Listener.AttributesEntry
+	nil,                               // 162: mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	nil,                               // 163: mica.agent.v1.NodeStatus.TargetsEntry
+	(*NodeStatus_Health)(nil),         // 164: mica.agent.v1.NodeStatus.Health
+	nil,                               // 165: mica.agent.v1.Metadata.TagsEntry
+	nil,                               // 166: mica.agent.v1.Metadata.NoticesEntry
+	(*Mirror_Session)(nil),            // 167: mica.agent.v1.Mirror.Session
+	(*Mirror_Rule)(nil),               // 168: mica.agent.v1.Mirror.Rule
+	(*Mirror_Ports)(nil),              // 169: mica.agent.v1.Mirror.Ports
+	(*Encryption_Peer)(nil),           // 170: mica.agent.v1.Encryption.Peer
+	(*HostLoad_Sample)(nil),           // 171: mica.agent.v1.HostLoad.Sample
+	(*HostLoad_Guest)(nil),            // 172: mica.agent.v1.HostLoad.Guest
+	nil,                               // 173: mica.agent.v1.RepositoryUsed.LeftEntry
+	(*RepositoryCall_Blob)(nil),       // 174: mica.agent.v1.RepositoryCall.Blob
+	(*RepositoryCall_Blobs)(nil),      // 175: mica.agent.v1.RepositoryCall.Blobs
+	(*RepositoryCall_Inspect)(nil),    // 176: mica.agent.v1.RepositoryCall.Inspect
+	(*RepositoryCall_Claim)(nil),      // 177: mica.agent.v1.RepositoryCall.Claim
+	(*RepositoryCall_PutState)(nil),   // 178: mica.agent.v1.RepositoryCall.PutState
+	(*RepositoryCall_Delete)(nil),     // 179: mica.agent.v1.RepositoryCall.Delete
+	(*RepositoryCall_Check)(nil),      // 180: mica.agent.v1.RepositoryCall.Check
+	(*RepositoryCall_StoreImage)(nil), // 181: mica.agent.v1.RepositoryCall.StoreImage
+	(*RepositoryCall_Mirror)(nil),     // 182: mica.agent.v1.RepositoryCall.Mirror
+	nil,                               // 183: mica.agent.v1.ConnectKeysReply.KeysEntry
+	nil,                               // 184: mica.agent.v1.ConnectKeysReply.StaplesEntry
 }
 var file_agent_proto_depIdxs = []int32{
 	9,   // 0: mica.agent.v1.Measurements.measurements:type_name -> mica.agent.v1.Measurement
-	145, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
+	148, // 1: mica.agent.v1.Measurement.values:type_name -> mica.agent.v1.Measurement.ValuesEntry
 	19,  // 2: mica.agent.v1.FromAgent.hello:type_name -> mica.agent.v1.Hello
-	23,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
-	89,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
-	136, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
-	21,  // 6: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
-	25,  // 7: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
-	103, // 8: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
-	24,  // 9: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
-	16,  // 10: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
-	17,  // 11: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
-	18,  // 12: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
-	18,  // 13: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
-	20,  // 14: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
-	146, // 15: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
-	22,  // 16: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
-	26,  // 17: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
-	22,  // 18: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
-	27,  // 19: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
-	55,  // 20: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
-	68,  // 21: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
-	86,  // 22: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
-	85,  // 23: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
-	42,  // 24: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
-	76,  // 25: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
-	74,  // 26: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
-	84,  // 27: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
-	78,  // 28: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
-	77,  // 29: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
-	39,  // 30: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
-	87,  // 31: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
-	73,  // 32: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
-	62,  // 33: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
-	67,  // 34: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
-	65,  // 35: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
-	33,  // 36: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
-	0,   // 37: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
-	29,  // 38: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
-	38,  // 39: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
-	51,  // 40: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
-	36,  // 41: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
-	37,  // 42: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
-	35,  // 43: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
-	96,  // 44: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
-	28,  // 45: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
-	1,   // 46: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
-	31,  // 47: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
-	30,  // 48: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
-	27,  // 49: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
-	55,  // 50: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
-	2,   // 51: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
-	41,  // 52: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
-	2,   // 53: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
-	39,  // 54: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
-	38,  // 55: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
-	47,  // 56: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
-	43,  // 57: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
-	48,  // 58: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
-	46,  // 59: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
-	147, // 60: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
-	150, // 61: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
-	155, // 62: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
-	148, // 63: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
-	149, // 64: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
-	160, // 65: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
-	162, // 66: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
-	53,  // 67: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
-	52,  // 68: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
-	163, // 69: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
-	54,  // 70: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
-	58,  // 71: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
-	59,  // 72: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
-	58,  // 73: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
-	59,  // 74: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
-	66,  // 75: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
-	63,  // 76: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
-	82,  // 77: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
-	75,  // 78: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
-	69,  // 79: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
-	71,  // 80: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
-	49,  // 81: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
-	81,  // 82: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
-	72,  // 83: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
-	82,  // 84: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
-	70,  // 85: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
-	70,  // 86: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
-	3,   // 87: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
-	164, // 88: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
-	167, // 89: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
-	79,  // 90: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
-	83,  // 91: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
-	83,  // 92: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
-	88,  // 93: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
-	88,  // 94: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
-	75,  // 95: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
-	98,  // 96: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
-	101, // 97: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
-	97,  // 98: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
-	50,  // 99: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
-	102, // 100: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
-	34,  // 101: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
-	90,  // 102: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
-	92,  // 103: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
-	91,  // 104: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
-	27,  // 105: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
-	55,  // 106: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
-	55,  // 107: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
-	32,  // 108: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
-	80,  // 109: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
-	40,  // 110: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
-	93,  // 111: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
-	95,  // 112: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
-	94,  // 113: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
-	4,   // 114: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
-	100, // 115: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
-	99,  // 116: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
-	5,   // 117: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
-	6,   // 118: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
-	7,   // 119: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
-	64,  // 120: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
-	124, // 121: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
-	125, // 122: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
-	128, // 123: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
-	129, // 124: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
-	132, // 125: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
-	133, // 126: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
-	123, // 127: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
-	119, // 128: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
-	121, // 129: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
-	122, // 130: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
-	116, // 131: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
-	117, // 132: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
-	118, // 133: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
-	126, // 134: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
-	110, // 135: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
-	127, // 136: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
-	44,  // 137: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
-	106, // 138: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
-	107, // 139: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
-	108, // 140: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
-	104, // 141: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
-	105, // 142: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
-	111, // 143: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
-	113, // 144: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
-	115, // 145: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
-	60,  // 146: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
-	61,  // 147: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
-	104, // 148: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
-	168, // 149: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
-	169, // 150: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
-	170, // 151: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
-	173, // 152: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
-	174, // 153: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
-	175, // 154: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
-	176, // 155: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
-	177, // 156: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
-	178, // 157: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
-	179, // 158: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
-	171, // 159: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	171, // 160: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
-	172, // 161: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	172, // 162: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
-	131, // 163: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
-	135, // 164: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
-	131, // 165: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
-	138, // 166: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
-	180, // 167: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
-	181, // 168: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
-	151, // 169: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
-	158, // 170: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
-	153, // 171: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
-	154, // 172: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
-	152, // 173: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	152, // 174: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
-	159, // 175: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
-	156, // 176: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
-	157, // 177: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
-	161, // 178: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
-	165, // 179: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
-	166, // 180: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
-	166, // 181: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
-	79,  // 182: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
-	14,  // 183: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
-	137, // 184: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
-	141, // 185: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
-	137, // 186: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
-	139, // 187: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
-	56,  // 188: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
-	143, // 189: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
-	8,   // 190: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
-	11,  // 191: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
-	12,  // 192: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
-	12,  // 193: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
-	15,  // 194: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
-	137, // 195: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
-	142, // 196: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
-	137, // 197: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
-	140, // 198: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
-	57,  // 199: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
-	144, // 200: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
-	10,  // 201: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
-	13,  // 202: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
-	12,  // 203: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
-	13,  // 204: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
-	194, // [194:205] is the sub-list for method output_type
-	183, // [183:194] is the sub-list for method input_type
-	183, // [183:183] is the sub-list for extension type_name
-	183, // [183:183] is the sub-list for extension extendee
-	0,   // [0:183] is the sub-list for field type_name
+	25,  // 3: mica.agent.v1.FromAgent.heartbeat:type_name -> mica.agent.v1.Heartbeat
+	91,  // 4: mica.agent.v1.FromAgent.report:type_name -> mica.agent.v1.Report
+	139, // 5: mica.agent.v1.FromAgent.reply:type_name -> mica.agent.v1.Reply
+	22,  // 6: mica.agent.v1.FromAgent.inventory:type_name -> mica.agent.v1.Inventory
+	21,  // 7: mica.agent.v1.ToAgent.welcome:type_name -> mica.agent.v1.Welcome
+	27,  // 8: mica.agent.v1.ToAgent.update:type_name -> mica.agent.v1.Update
+	106, // 9: mica.agent.v1.ToAgent.command:type_name -> mica.agent.v1.Command
+	26,  // 10: mica.agent.v1.ToAgent.lease:type_name -> mica.agent.v1.Lease
+	16,  // 11: mica.agent.v1.ToAgent.redirect:type_name -> mica.agent.v1.Redirect
+	17,  // 12: mica.agent.v1.ToAgent.servers:type_name -> mica.agent.v1.Servers
+	18,  // 13: mica.agent.v1.Redirect.servers:type_name -> mica.agent.v1.Server
+	18,  // 14: mica.agent.v1.Servers.servers:type_name -> mica.agent.v1.Server
+	20,  // 15: mica.agent.v1.Hello.nodes:type_name -> mica.agent.v1.NUMANode
+	24,  // 16: mica.agent.v1.Hello.history:type_name -> mica.agent.v1.History
+	149, // 17: mica.agent.v1.NUMANode.huge_pages:type_name -> mica.agent.v1.NUMANode.HugePages
+	24,  // 18: mica.agent.v1.Welcome.history:type_name -> mica.agent.v1.History
+	57,  // 19: mica.agent.v1.Inventory.volumes:type_name -> mica.agent.v1.Volume
+	23,  // 20: mica.agent.v1.Inventory.boots:type_name -> mica.agent.v1.LastBoot
+	29,  // 21: mica.agent.v1.LastBoot.assigned:type_name -> mica.agent.v1.Boot
+	28,  // 22: mica.agent.v1.Update.put:type_name -> mica.agent.v1.Item
+	24,  // 23: mica.agent.v1.Update.history:type_name -> mica.agent.v1.History
+	29,  // 24: mica.agent.v1.Item.boot:type_name -> mica.agent.v1.Boot
+	57,  // 25: mica.agent.v1.Item.volume:type_name -> mica.agent.v1.Volume
+	70,  // 26: mica.agent.v1.Item.vpc:type_name -> mica.agent.v1.VPC
+	88,  // 27: mica.agent.v1.Item.group:type_name -> mica.agent.v1.Group
+	87,  // 28: mica.agent.v1.Item.remote:type_name -> mica.agent.v1.Remote
+	44,  // 29: mica.agent.v1.Item.nat:type_name -> mica.agent.v1.NATGateway
+	78,  // 30: mica.agent.v1.Item.flow_log:type_name -> mica.agent.v1.FlowLog
+	76,  // 31: mica.agent.v1.Item.prefix_list:type_name -> mica.agent.v1.PrefixList
+	86,  // 32: mica.agent.v1.Item.members:type_name -> mica.agent.v1.Members
+	80,  // 33: mica.agent.v1.Item.encryption:type_name -> mica.agent.v1.Encryption
+	79,  // 34: mica.agent.v1.Item.mirror:type_name -> mica.agent.v1.Mirror
+	41,  // 35: mica.agent.v1.Item.lan:type_name -> mica.agent.v1.LAN
+	89,  // 36: mica.agent.v1.Item.neighbour:type_name -> mica.agent.v1.Neighbour
+	75,  // 37: mica.agent.v1.Item.record_set:type_name -> mica.agent.v1.RecordSet
+	64,  // 38: mica.agent.v1.Item.snapshot:type_name -> mica.agent.v1.Snapshot
+	69,  // 39: mica.agent.v1.Item.line:type_name -> mica.agent.v1.Line
+	67,  // 40: mica.agent.v1.Item.export:type_name -> mica.agent.v1.Export
+	35,  // 41: mica.agent.v1.Item.template:type_name -> mica.agent.v1.Template
+	0,   // 42: mica.agent.v1.Boot.want:type_name -> mica.agent.v1.Boot.Want
+	31,  // 43: mica.agent.v1.Boot.pinning:type_name -> mica.agent.v1.Pinning
+	40,  // 44: mica.agent.v1.Boot.interfaces:type_name -> mica.agent.v1.Interface
+	53,  // 45: mica.agent.v1.Boot.metadata:type_name -> mica.agent.v1.Metadata
+	38,  // 46: mica.agent.v1.Boot.from:type_name -> mica.agent.v1.From
+	39,  // 47: mica.agent.v1.Boot.to:type_name -> mica.agent.v1.To
+	37,  // 48: mica.agent.v1.Boot.disks:type_name -> mica.agent.v1.Disk
+	98,  // 49: mica.agent.v1.Boot.devices:type_name -> mica.agent.v1.BootDevice
+	30,  // 50: mica.agent.v1.Boot.hardware:type_name -> mica.agent.v1.Hardware
+	1,   // 51: mica.agent.v1.Hardware.nested:type_name -> mica.agent.v1.Hardware.Nested
+	33,  // 52: mica.agent.v1.Hardware.cpu_model:type_name -> mica.agent.v1.CPUModel
+	32,  // 53: mica.agent.v1.Hardware.peripherals:type_name -> mica.agent.v1.Peripherals
+	29,  // 54: mica.agent.v1.Template.guest:type_name -> mica.agent.v1.Boot
+	57,  // 55: mica.agent.v1.Template.root:type_name -> mica.agent.v1.Volume
+	2,   // 56: mica.agent.v1.Disk.detach:type_name -> mica.agent.v1.Interface.Detach
+	43,  // 57: mica.agent.v1.Interface.secondary:type_name -> mica.agent.v1.PrivateAddress
+	2,   // 58: mica.agent.v1.Interface.detach:type_name -> mica.agent.v1.Interface.Detach
+	41,  // 59: mica.agent.v1.Interface.lan:type_name -> mica.agent.v1.LAN
+	40,  // 60: mica.agent.v1.NATGateway.interface:type_name -> mica.agent.v1.Interface
+	49,  // 61: mica.agent.v1.NATGateway.balancer:type_name -> mica.agent.v1.Balancer
+	45,  // 62: mica.agent.v1.NATGateway.client_vpn:type_name -> mica.agent.v1.ClientVPN
+	50,  // 63: mica.agent.v1.NATGateway.service_link:type_name -> mica.agent.v1.ServiceLink
+	48,  // 64: mica.agent.v1.VPNConnectionList.connections:type_name -> mica.agent.v1.VPNConnection
+	150, // 65: mica.agent.v1.Balancer.attributes:type_name -> mica.agent.v1.Balancer.AttributesEntry
+	153, // 66: mica.agent.v1.Balancer.listeners:type_name -> mica.agent.v1.Balancer.Listener
+	158, // 67: mica.agent.v1.Balancer.groups:type_name -> mica.agent.v1.Balancer.TargetGroup
+	151, // 68: mica.agent.v1.Balancer.peers:type_name -> mica.agent.v1.Balancer.PeersEntry
+	152, // 69: mica.agent.v1.Balancer.log_tokens:type_name -> mica.agent.v1.Balancer.LogTokensEntry
+	163, // 70: mica.agent.v1.NodeStatus.targets:type_name -> mica.agent.v1.NodeStatus.TargetsEntry
+	165, // 71: mica.agent.v1.Metadata.tags:type_name -> mica.agent.v1.Metadata.TagsEntry
+	55,  // 72: mica.agent.v1.Metadata.interfaces:type_name -> mica.agent.v1.InterfaceMeta
+	54,  // 73: mica.agent.v1.Metadata.profile:type_name -> mica.agent.v1.InstanceProfile
+	166, // 74: mica.agent.v1.Metadata.notices:type_name -> mica.agent.v1.Metadata.NoticesEntry
+	56,  // 75: mica.agent.v1.InterfaceMeta.secondary:type_name -> mica.agent.v1.AddressMeta
+	60,  // 76: mica.agent.v1.Volume.cd_from:type_name -> mica.agent.v1.VolumeFrom
+	61,  // 77: mica.agent.v1.Volume.snapshot_at:type_name -> mica.agent.v1.PeerRepository
+	103, // 78: mica.agent.v1.Volume.label:type_name -> mica.agent.v1.VolumeLabel
+	60,  // 79: mica.agent.v1.Volume.from:type_name -> mica.agent.v1.VolumeFrom
+	61,  // 80: mica.agent.v1.CopySnapshots.from:type_name -> mica.agent.v1.PeerRepository
+	68,  // 81: mica.agent.v1.Snapshot.upload:type_name -> mica.agent.v1.Upload
+	65,  // 82: mica.agent.v1.Snapshot.import:type_name -> mica.agent.v1.Import
+	84,  // 83: mica.agent.v1.VPC.subnets:type_name -> mica.agent.v1.Subnet
+	77,  // 84: mica.agent.v1.VPC.names:type_name -> mica.agent.v1.Name
+	71,  // 85: mica.agent.v1.VPC.acls:type_name -> mica.agent.v1.ACL
+	73,  // 86: mica.agent.v1.VPC.peerings:type_name -> mica.agent.v1.Peering
+	51,  // 87: mica.agent.v1.VPC.forwarders:type_name -> mica.agent.v1.Forwarder
+	83,  // 88: mica.agent.v1.VPC.dhcp:type_name -> mica.agent.v1.DHCPOptions
+	74,  // 89: mica.agent.v1.VPC.zones:type_name -> mica.agent.v1.HostedZone
+	84,  // 90: mica.agent.v1.VPC.ipv6_only_subnets:type_name -> mica.agent.v1.Subnet
+	72,  // 91: mica.agent.v1.ACL.entries:type_name -> mica.agent.v1.ACLEntry
+	72,  // 92: mica.agent.v1.ACL.ipv6_entries:type_name -> mica.agent.v1.ACLEntry
+	3,   // 93: mica.agent.v1.RecordSet.policy:type_name -> mica.agent.v1.RecordSet.Policy
+	167, // 94: mica.agent.v1.Mirror.sessions:type_name -> mica.agent.v1.Mirror.Session
+	170, // 95: mica.agent.v1.Encryption.peers:type_name -> mica.agent.v1.Encryption.Peer
+	81,  // 96: mica.agent.v1.EncryptionStatus.keys:type_name -> mica.agent.v1.TunnelKey
+	85,  // 97: mica.agent.v1.Subnet.routes:type_name -> mica.agent.v1.Route
+	85,  // 98: mica.agent.v1.Subnet.ipv6_routes:type_name -> mica.agent.v1.Route
+	90,  // 99: mica.agent.v1.Group.rules:type_name -> mica.agent.v1.Rule
+	90,  // 100: mica.agent.v1.Group.ipv6_rules:type_name -> mica.agent.v1.Rule
+	77,  // 101: mica.agent.v1.Neighbour.names:type_name -> mica.agent.v1.Name
+	100, // 102: mica.agent.v1.Report.boots:type_name -> mica.agent.v1.BootStatus
+	104, // 103: mica.agent.v1.Report.volumes:type_name -> mica.agent.v1.VolumeStatus
+	99,  // 104: mica.agent.v1.Report.nats:type_name -> mica.agent.v1.NATStatus
+	52,  // 105: mica.agent.v1.Report.nodes:type_name -> mica.agent.v1.NodeStatus
+	105, // 106: mica.agent.v1.Report.snapshots:type_name -> mica.agent.v1.SnapshotStatus
+	36,  // 107: mica.agent.v1.Report.templates:type_name -> mica.agent.v1.TemplateStatus
+	92,  // 108: mica.agent.v1.Report.kept:type_name -> mica.agent.v1.KeptGuests
+	94,  // 109: mica.agent.v1.Report.host:type_name -> mica.agent.v1.HostStatus
+	93,  // 110: mica.agent.v1.KeptGuests.guests:type_name -> mica.agent.v1.KeptGuest
+	29,  // 111: mica.agent.v1.KeptGuest.boot:type_name -> mica.agent.v1.Boot
+	57,  // 112: mica.agent.v1.KeptGuest.volume:type_name -> mica.agent.v1.Volume
+	57,  // 113: mica.agent.v1.KeptGuest.disks:type_name -> mica.agent.v1.Volume
+	34,  // 114: mica.agent.v1.HostStatus.processor:type_name -> mica.agent.v1.Processor
+	82,  // 115: mica.agent.v1.HostStatus.encryption:type_name -> mica.agent.v1.EncryptionStatus
+	42,  // 116: mica.agent.v1.HostStatus.lans:type_name -> mica.agent.v1.LANStatus
+	95,  // 117: mica.agent.v1.HostStatus.edge:type_name -> mica.agent.v1.EdgeStatus
+	97,  // 118: mica.agent.v1.HostStatus.devices:type_name -> mica.agent.v1.HostDevice
+	96,  // 119: mica.agent.v1.EdgeStatus.bgp:type_name -> mica.agent.v1.BGPSession
+	4,   // 120: mica.agent.v1.NATStatus.state:type_name -> mica.agent.v1.NATStatus.State
+	102, // 121: mica.agent.v1.BootStatus.steps:type_name -> mica.agent.v1.Step
+	101, // 122: mica.agent.v1.BootStatus.attachments:type_name -> mica.agent.v1.AttachmentStatus
+	5,   // 123: mica.agent.v1.AttachmentStatus.state:type_name -> mica.agent.v1.AttachmentStatus.State
+	6,   // 124: mica.agent.v1.VolumeStatus.state:type_name -> mica.agent.v1.VolumeStatus.State
+	7,   // 125: mica.agent.v1.SnapshotStatus.state:type_name -> mica.agent.v1.SnapshotStatus.State
+	66,  // 126: mica.agent.v1.SnapshotStatus.appliance:type_name -> mica.agent.v1.Appliance
+	127, // 127: mica.agent.v1.Command.console_output:type_name -> mica.agent.v1.ConsoleOutput
+	128, // 128: mica.agent.v1.Command.open_console:type_name -> mica.agent.v1.OpenConsole
+	131, // 129: mica.agent.v1.Command.explain:type_name -> mica.agent.v1.ExplainBoot
+	132, // 130: mica.agent.v1.Command.probe:type_name -> mica.agent.v1.Probe
+	135, // 131: mica.agent.v1.Command.watch:type_name -> mica.agent.v1.Watch
+	136, // 132: mica.agent.v1.Command.end_watch:type_name -> mica.agent.v1.EndWatch
+	126, // 133: mica.agent.v1.Command.end_kept:type_name -> mica.agent.v1.EndKept
+	122, // 134: mica.agent.v1.Command.list_blocks:type_name -> mica.agent.v1.ListBlocks
+	124, // 135: mica.agent.v1.Command.get_block:type_name -> mica.agent.v1.GetBlock
+	125, // 136: mica.agent.v1.Command.put_block:type_name -> mica.agent.v1.PutBlock
+	119, // 137: mica.agent.v1.Command.move_repository:type_name -> mica.agent.v1.MoveRepository
+	120, // 138: mica.agent.v1.Command.keep_state:type_name -> mica.agent.v1.KeepState
+	121, // 139: mica.agent.v1.Command.verify_snapshot:type_name -> mica.agent.v1.VerifySnapshot
+	129, // 140: mica.agent.v1.Command.open_screen:type_name -> mica.agent.v1.OpenScreen
+	113, // 141: mica.agent.v1.Command.read_variables:type_name -> mica.agent.v1.ReadVariables
+	130, // 142: mica.agent.v1.Command.open_tunnel:type_name -> mica.agent.v1.OpenTunnel
+	46,  // 143: mica.agent.v1.Command.vpn_connections:type_name -> mica.agent.v1.VPNConnections
+	109, // 144: mica.agent.v1.Command.screenshot:type_name -> mica.agent.v1.Screenshot
+	110, // 145: mica.agent.v1.Command.diagnose:type_name -> mica.agent.v1.Diagnose
+	111, // 146: mica.agent.v1.Command.read_load:type_name -> mica.agent.v1.ReadLoad
+	107, // 147: mica.agent.v1.Command.guest_exec:type_name -> mica.agent.v1.GuestExec
+	108, // 148: mica.agent.v1.Command.open_guest_stream:type_name -> mica.agent.v1.OpenGuestStream
+	114, // 149: mica.agent.v1.Command.use_repository:type_name -> mica.agent.v1.UseRepository
+	116, // 150: mica.agent.v1.Command.repository_call:type_name -> mica.agent.v1.RepositoryCall
+	118, // 151: mica.agent.v1.Command.set_aside:type_name -> mica.agent.v1.SetAside
+	62,  // 152: mica.agent.v1.Command.copy_snapshots:type_name -> mica.agent.v1.CopySnapshots
+	63,  // 153: mica.agent.v1.Command.remove_snapshots:type_name -> mica.agent.v1.RemoveSnapshots
+	107, // 154: mica.agent.v1.OpenGuestStream.exec:type_name -> mica.agent.v1.GuestExec
+	171, // 155: mica.agent.v1.HostLoad.samples:type_name -> mica.agent.v1.HostLoad.Sample
+	172, // 156: mica.agent.v1.HostLoad.guests:type_name -> mica.agent.v1.HostLoad.Guest
+	173, // 157: mica.agent.v1.RepositoryUsed.left:type_name -> mica.agent.v1.RepositoryUsed.LeftEntry
+	176, // 158: mica.agent.v1.RepositoryCall.inspect:type_name -> mica.agent.v1.RepositoryCall.Inspect
+	177, // 159: mica.agent.v1.RepositoryCall.claim:type_name -> mica.agent.v1.RepositoryCall.Claim
+	178, // 160: mica.agent.v1.RepositoryCall.put_state:type_name -> mica.agent.v1.RepositoryCall.PutState
+	179, // 161: mica.agent.v1.RepositoryCall.delete:type_name -> mica.agent.v1.RepositoryCall.Delete
+	180, // 162: mica.agent.v1.RepositoryCall.check:type_name -> mica.agent.v1.RepositoryCall.Check
+	181, // 163: mica.agent.v1.RepositoryCall.store_image:type_name -> mica.agent.v1.RepositoryCall.StoreImage
+	182, // 164: mica.agent.v1.RepositoryCall.mirror:type_name -> mica.agent.v1.RepositoryCall.Mirror
+	174, // 165: mica.agent.v1.RepositoryCall.put_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	174, // 166: mica.agent.v1.RepositoryCall.get_blob:type_name -> mica.agent.v1.RepositoryCall.Blob
+	175, // 167: mica.agent.v1.RepositoryCall.list_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	175, // 168: mica.agent.v1.RepositoryCall.delete_blobs:type_name -> mica.agent.v1.RepositoryCall.Blobs
+	134, // 169: mica.agent.v1.ProbeResult.moved:type_name -> mica.agent.v1.Counter
+	138, // 170: mica.agent.v1.WatchResult.seen:type_name -> mica.agent.v1.Sighting
+	134, // 171: mica.agent.v1.WatchResult.moved:type_name -> mica.agent.v1.Counter
+	141, // 172: mica.agent.v1.Chunk.visitor:type_name -> mica.agent.v1.Visitor
+	183, // 173: mica.agent.v1.ConnectKeysReply.keys:type_name -> mica.agent.v1.ConnectKeysReply.KeysEntry
+	184, // 174: mica.agent.v1.ConnectKeysReply.staples:type_name -> mica.agent.v1.ConnectKeysReply.StaplesEntry
+	154, // 175: mica.agent.v1.Balancer.Listener.routes:type_name -> mica.agent.v1.Balancer.Route
+	161, // 176: mica.agent.v1.Balancer.Listener.attributes:type_name -> mica.agent.v1.Balancer.Listener.AttributesEntry
+	156, // 177: mica.agent.v1.Balancer.Route.conditions:type_name -> mica.agent.v1.Balancer.Condition
+	157, // 178: mica.agent.v1.Balancer.Route.forward:type_name -> mica.agent.v1.Balancer.Share
+	155, // 179: mica.agent.v1.Balancer.Route.host_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	155, // 180: mica.agent.v1.Balancer.Route.url_rewrite:type_name -> mica.agent.v1.Balancer.Rewrite
+	162, // 181: mica.agent.v1.Balancer.TargetGroup.attributes:type_name -> mica.agent.v1.Balancer.TargetGroup.AttributesEntry
+	159, // 182: mica.agent.v1.Balancer.TargetGroup.check:type_name -> mica.agent.v1.Balancer.Check
+	160, // 183: mica.agent.v1.Balancer.TargetGroup.targets:type_name -> mica.agent.v1.Balancer.Target
+	164, // 184: mica.agent.v1.NodeStatus.TargetsEntry.value:type_name -> mica.agent.v1.NodeStatus.Health
+	168, // 185: mica.agent.v1.Mirror.Session.rules:type_name -> mica.agent.v1.Mirror.Rule
+	169, // 186: mica.agent.v1.Mirror.Rule.source_ports:type_name -> mica.agent.v1.Mirror.Ports
+	169, // 187: mica.agent.v1.Mirror.Rule.destination_ports:type_name -> mica.agent.v1.Mirror.Ports
+	81,  // 188: mica.agent.v1.Encryption.Peer.keys:type_name -> mica.agent.v1.TunnelKey
+	14,  // 189: mica.agent.v1.Control.Session:input_type -> mica.agent.v1.FromAgent
+	140, // 190: mica.agent.v1.Control.Tunnel:input_type -> mica.agent.v1.Chunk
+	144, // 191: mica.agent.v1.Control.Credentials:input_type -> mica.agent.v1.CredentialsRequest
+	140, // 192: mica.agent.v1.Control.Visit:input_type -> mica.agent.v1.Chunk
+	142, // 193: mica.agent.v1.Control.Trust:input_type -> mica.agent.v1.TrustRequest
+	58,  // 194: mica.agent.v1.Control.Key:input_type -> mica.agent.v1.KeyRequest
+	146, // 195: mica.agent.v1.Control.ConnectKeys:input_type -> mica.agent.v1.ConnectKeysRequest
+	8,   // 196: mica.agent.v1.Control.Measure:input_type -> mica.agent.v1.Measurements
+	11,  // 197: mica.agent.v1.Control.PutLog:input_type -> mica.agent.v1.LogBatch
+	12,  // 198: mica.agent.v1.Control.ReadObject:input_type -> mica.agent.v1.ObjectData
+	12,  // 199: mica.agent.v1.Control.WriteObject:input_type -> mica.agent.v1.ObjectData
+	15,  // 200: mica.agent.v1.Control.Session:output_type -> mica.agent.v1.ToAgent
+	140, // 201: mica.agent.v1.Control.Tunnel:output_type -> mica.agent.v1.Chunk
+	145, // 202: mica.agent.v1.Control.Credentials:output_type -> mica.agent.v1.RoleCredentials
+	140, // 203: mica.agent.v1.Control.Visit:output_type -> mica.agent.v1.Chunk
+	143, // 204: mica.agent.v1.Control.Trust:output_type -> mica.agent.v1.TrustReply
+	59,  // 205: mica.agent.v1.Control.Key:output_type -> mica.agent.v1.DataKey
+	147, // 206: mica.agent.v1.Control.ConnectKeys:output_type -> mica.agent.v1.ConnectKeysReply
+	10,  // 207: mica.agent.v1.Control.Measure:output_type -> mica.agent.v1.MeasureReply
+	13,  // 208: mica.agent.v1.Control.PutLog:output_type -> mica.agent.v1.Stored
+	12,  // 209: mica.agent.v1.Control.ReadObject:output_type -> mica.agent.v1.ObjectData
+	13,  // 210: mica.agent.v1.Control.WriteObject:output_type -> mica.agent.v1.Stored
+	200, // [200:211] is the sub-list for method output_type
+	189, // [189:200] is the sub-list for method input_type
+	189, // [189:189] is the sub-list for extension type_name
+	189, // [189:189] is the sub-list for extension extendee
+	0,   // [0:189] is the sub-list for field type_name
 }
 
 func init() { file_agent_proto_init() }
@@ -16192,6 +16670,7 @@ func file_agent_proto_init() {
 		(*FromAgent_Heartbeat)(nil),
 		(*FromAgent_Report)(nil),
 		(*FromAgent_Reply)(nil),
+		(*FromAgent_Inventory)(nil),
 	}
 	file_agent_proto_msgTypes[7].OneofWrappers = []any{
 		(*ToAgent_Welcome)(nil),
@@ -16200,8 +16679,9 @@ func file_agent_proto_init() {
 		(*ToAgent_Lease)(nil),
 		(*ToAgent_Redirect)(nil),
 		(*ToAgent_Servers)(nil),
+		(*ToAgent_SendInventory)(nil),
 	}
-	file_agent_proto_msgTypes[18].OneofWrappers = []any{
+	file_agent_proto_msgTypes[20].OneofWrappers = []any{
 		(*Item_Boot)(nil),
 		(*Item_Volume)(nil),
 		(*Item_Vpc)(nil),
@@ -16221,7 +16701,7 @@ func file_agent_proto_init() {
 		(*Item_Export)(nil),
 		(*Item_Template)(nil),
 	}
-	file_agent_proto_msgTypes[95].OneofWrappers = []any{
+	file_agent_proto_msgTypes[98].OneofWrappers = []any{
 		(*Command_ConsoleOutput)(nil),
 		(*Command_OpenConsole)(nil),
 		(*Command_Explain)(nil),
@@ -16250,7 +16730,7 @@ func file_agent_proto_init() {
 		(*Command_CopySnapshots)(nil),
 		(*Command_RemoveSnapshots)(nil),
 	}
-	file_agent_proto_msgTypes[105].OneofWrappers = []any{
+	file_agent_proto_msgTypes[108].OneofWrappers = []any{
 		(*RepositoryCall_Inspect_)(nil),
 		(*RepositoryCall_Claim_)(nil),
 		(*RepositoryCall_PutState_)(nil),
@@ -16270,7 +16750,7 @@ func file_agent_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_agent_proto_rawDesc), len(file_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   174,
+			NumMessages:   177,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -4,7 +4,8 @@ import (
 	"context"
 	"io"
 	"slices"
-	"sync"
+
+	"github.com/micacloud/mica/internal/longlock"
 )
 
 // cacheSize bounds the packs in memory. Neighbouring keys can be in packs of many different backups.
@@ -14,7 +15,7 @@ const cacheSize = 12 * packSize
 type packCache struct {
 	from Blobs
 
-	mu    sync.Mutex
+	mu    longlock.Mutex
 	packs []cachedPack // the oldest first
 	size  int
 }

@@ -179,29 +179,41 @@ func serverItems(r store.Reader, gone *model.Server) (items []Item) {
 
 	for b := range store.Buckets.List(r) {
 		if b.Store == gone.BucketStore && !elsewhere[b.Store] {
-			items = append(items, inBackup(r, Item{Kind: Bucket, ID: b.Name, Account: b.Account}, func(x *model.Backup) bool {
-				archive, ok := x.Buckets[b.StableID()]
-				return ok && archive.Damage == ""
-			}))
+			items = append(items, inBackup(Item{Kind: Bucket, ID: b.Name, Account: b.Account}, BucketBackup(r, b)))
 		}
 	}
 	for i := range store.Images.List(r) {
 		if i.Deregistered.IsZero() && slices.Contains(gone.Images, i.Digest) && !elsewhere[i.Digest] {
 			item := Item{Kind: Image, ID: i.ID, Name: i.Name, Account: i.Account}
-			items = append(items, inBackup(r, item, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) }))
+			items = append(items, inBackup(item, newestBackup(r, func(x *model.Backup) bool { return slices.Contains(x.Images, i.Digest) })))
 		}
 	}
 	return items
 }
 
-// inBackup adds the newest backup that holds an item.
-func inBackup(r store.Reader, item Item, holds func(*model.Backup) bool) Item {
+// BucketBackup returns the newest backup that holds a bucket undamaged, or nil.
+func BucketBackup(r store.Reader, b *model.Bucket) *model.Backup {
+	return newestBackup(r, func(x *model.Backup) bool {
+		archive, ok := x.Buckets[b.StableID()]
+		return ok && archive.Damage == ""
+	})
+}
+
+func newestBackup(r store.Reader, holds func(*model.Backup) bool) (newest *model.Backup) {
 	plan := store.BackupPlans.Get(r, model.BackupPlanID)
 	for b := range store.Backups.List(r) {
 		ended := b.State == model.BackupComplete || b.State == model.BackupIncomplete
-		if ended && plan != nil && b.Repository == plan.Repository && b.Begun.After(item.Saved) && holds(b) {
-			item.Backup, item.Saved = b.ID, b.Begun
+		if ended && plan != nil && b.Repository == plan.Repository && (newest == nil || b.Begun.After(newest.Begun)) && holds(b) {
+			newest = b
 		}
+	}
+	return newest
+}
+
+// inBackup returns an item with the backup that holds it, which may be nil.
+func inBackup(item Item, b *model.Backup) Item {
+	if b != nil {
+		item.Backup, item.Saved = b.ID, b.Begun
 	}
 	return item
 }

@@ -4,15 +4,19 @@ import (
 	"cmp"
 	"fmt"
 	"net/netip"
+	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // Adoption reads what a stray guest's host knows of it as rows. One that has ended is adopted
 // as a stopped instance.
-func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
+func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) { return adoption(stray) }
+
+func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 	g := guest(stray)
 	b, m := g.Boot, g.Boot.GetMetadata()
 	if len(b.GetInterfaces()) == 0 || m.GetAccount() == "" || g.Volume == nil {
@@ -29,17 +33,26 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 				HTTPIPv6: cmp.Or(m.HttpProtocolIpv6, "disabled"),
 			},
 			LaunchTime: began, Created: began, Desired: model.WantRunning, Epoch: b.Epoch, RebootCount: b.RebootCount,
-			Platform: b.Platform,
+			Platform: b.Platform, Firmware: b.Firmware, Store: model.InstanceStore{Disks: int(b.StoreDisks), SizeGB: int(b.StoreGb)},
 		},
 		Boot: model.Boot{
 			ID: model.BootID(b.InstanceId, b.Epoch), Instance: b.InstanceId, Epoch: b.Epoch, Host: stray.Host, VCPUs: int(b.Vcpus), MemoryMiB: int(b.MemoryMib),
 			Network: model.NetworkSize{Interfaces: int(b.MaxInterfaces), BaselineMbps: int(b.BaselineMbps), BurstMbps: int(b.BurstMbps)},
 			Created: began, Placement: "adopted on the host where it was running", Account: stray.Account, Phase: model.PhaseRunning,
+			Machine: b.Machine, GuestAgent: b.GuestAgent,
 		},
 		Volume: model.Volume{
 			ID: b.RootVolume, Owned: stray.Owned, Zone: m.Zone, Host: stray.Host, SizeGiB: int(g.Volume.SizeGib), Type: "gp3", ImageDigest: g.Volume.ImageDigest,
 			Instance: b.InstanceId, Device: b.RootDevice, DeleteOnTermination: true, State: model.VolumeInUse,
 		},
+	}
+	if g.Volume.Label != nil {
+		out.Volume = attachedAs(stray, g.Volume, &agentpb.Disk{Device: b.RootDevice})
+	}
+	for _, d := range b.Disks {
+		if at := slices.IndexFunc(g.Disks, func(v *agentpb.Volume) bool { return v.Id == d.VolumeId && v.Label != nil }); at >= 0 {
+			out.Disks = append(out.Disks, attachedAs(stray, g.Disks[at], d))
+		}
 	}
 	hardware := fromHardware(b.Hardware)
 	out.Boot.Hardware = hardware
@@ -60,6 +73,16 @@ func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
 		out.Instance.Interfaces = append(out.Instance.Interfaces, n.Id)
 	}
 	return out, nil
+}
+
+// attachedAs returns the row of a stray's volume. If the state knows the volume, its label says that it is detached.
+func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.Volume {
+	v := fromLabelled(stray.Host, in)
+	if v.Instance != stray.Instance {
+		v.Instance, v.Device, v.Attachment, v.Hotplugged = stray.Instance, d.Device, d.Attachment, d.Hotplugged
+		v.Attached, v.DeleteOnTermination = time.Time{}, false
+	}
+	return v
 }
 
 // addr reads an address; what is none is the zero Addr.

@@ -134,6 +134,7 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 	out := &agentpb.Volume{
 		Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Deleted: v.State == model.VolumeDeleting, InstanceId: v.Instance, Incoming: incoming,
 		Exists: copies.Written(a.r, v), Missing: v.Missing, Encrypted: v.KMSKey != "", Iops: int32(iops), ThroughputMib: int32(throughput),
+		Label: toLabel(v),
 	}
 	if from := store.Hosts.Get(a.r, v.From); from != nil {
 		out.From = &agentpb.VolumeFrom{Host: from.ID, Address: from.Migration, Move: v.Moves, Files: slices.Contains(from.Features, model.FeaturePeerStorage)}
@@ -179,7 +180,7 @@ func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRep
 func (a *assigner) elsewhere(v *model.Volume) {
 	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
 	if v.From == a.host {
-		out.To = v.Host
+		out.To, out.Label = v.Host, toLabel(v)
 		if v.Loading { // its file is completed before it goes
 			a.origin(v, out)
 		}

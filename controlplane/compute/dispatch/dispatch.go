@@ -144,6 +144,12 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	} else if elsewhere != nil {
 		return stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Redirect{Redirect: elsewhere}})
 	}
+	welcome := &agentpb.Welcome{ServerId: s.Name, HeartbeatMs: s.Lease.Milliseconds() / 4}
+	if s.needsInventory(hello) {
+		if welcome.SetAside, err = s.takeInventory(stream, hello.HostId); err != nil {
+			return status.Errorf(codes.Unavailable, "take the host's inventory: %v", err)
+		}
+	}
 	ctx, cancel := context.WithCancel(stream.Context())
 	defer cancel()
 	ses := newSession(hello.HostId, ctx.Done())
@@ -151,7 +157,8 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	ses.parts, ses.form = hello.Parts, formOf(hello)
 	s.enter(ses)
 	defer s.leave(ses)
-	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Welcome{Welcome: &agentpb.Welcome{ServerId: s.Name, HeartbeatMs: s.Lease.Milliseconds() / 4, History: s.history(s.DB.Stale())}}}); err != nil {
+	welcome.History = s.history(s.DB.Stale())
+	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Welcome{Welcome: welcome}}); err != nil {
 		return err
 	}
 	sent := make(chan error, 1)

@@ -38,7 +38,8 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 		if b := store.Boots.Get(s.DB.Stale(), model.BootID(row.Instance, row.Epoch)); b != nil && b.Host == ses.host && b.Phase < model.PhaseReleased {
 			continue // it is assigned: the host has not heard so yet
 		}
-		if lifecycle.Superseded(s.DB.Stale(), row) {
+		root, label := store.Volumes.Get(s.DB.Stale(), g.Boot.RootVolume), g.Volume.GetLabel()
+		if lifecycle.Superseded(s.DB.Stale(), row) || label != nil && lifecycle.Obsolete(root, ses.host, fromNanos(label.Filled)) {
 			go s.endSuperseded(ctx, row)
 			continue
 		}
@@ -81,7 +82,7 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	if b.GetInstanceId() == "" {
 		return nil, errors.New("the host reported a guest without an instance ID")
 	}
-	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(&agentpb.KeptGuest{Boot: b, Volume: g.Volume})
+	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(&agentpb.KeptGuest{Boot: b, Volume: g.Volume, Disks: g.Disks})
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"net/netip"
@@ -16,8 +17,11 @@ type Adoption struct {
 	Instance   model.Instance
 	Boot       model.Boot
 	Interfaces []model.Interface // primary first
-	Volume     model.Volume
+	Volume     model.Volume      // the root
+	Disks      []model.Volume    // the other volumes
 }
+
+func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Volume}, a.Disks...) }
 
 // Adopt makes a stray guest an instance of the state, as it runs. What the state has of it
 // already stays and is joined to it. Notes say what could not be as it was.
@@ -31,7 +35,8 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 			return nil, notAdopted(s, "the instance has since been terminated or started again; end the guest instead")
 		}
 		next := *old
-		next.Epoch, next.Interfaces = i.Epoch, i.Interfaces
+		next.Epoch, next.Interfaces, next.Type, next.RebootCount = i.Epoch, i.Interfaces, cmp.Or(i.Type, old.Type), max(old.RebootCount, i.RebootCount)
+		next.Memory, next.Saved, next.ForceStop, next.CDDrives = "", model.SavedGuest{}, false, old.CDDrives || i.CDDrives
 		if next.CPUClass = i.CPUClass; i.CPUClass == model.CPUDedicated {
 			next.CPU = i.CPU // a restart needs as many cores
 		}
@@ -52,9 +57,6 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		}
 		notes = append(notes, more...)
 	}
-	if err := adoptVolume(tx, s, &a.Volume); err != nil {
-		return nil, err
-	}
 	if i.ReservationID != "" && store.Reservations.Get(tx, i.ReservationID) == nil {
 		if err := store.Reservations.Put(tx, &model.Reservation{ID: i.ReservationID, Owned: i.Owned, Created: i.Created}); err != nil {
 			return nil, err
@@ -68,7 +70,15 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 			return nil, err
 		}
 	}
-	return notes, errorsOf(store.Boots.Put(tx, &b), store.Instances.Put(tx, i))
+	if err := errorsOf(store.Boots.Put(tx, &b), store.Instances.Put(tx, i)); err != nil {
+		return nil, err
+	}
+	for _, v := range a.volumes() {
+		if err := adoptVolume(tx, s, &v); err != nil {
+			return nil, err
+		}
+	}
+	return notes, nil
 }
 
 func notAdopted(s *model.Stray, format string, args ...any) error {
@@ -157,14 +167,27 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 }
 
 func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
-	v.Created, v.Attached = tx.Now(), tx.Now()
-	if old := store.Volumes.Get(tx, v.ID); old != nil {
-		if old.Instance != "" && old.Instance != s.Instance {
-			return notAdopted(s, "its volume %s is attached to %s", v.ID, old.Instance)
-		}
-		next := *old
-		next.Host, next.Instance, next.State = v.Host, v.Instance, model.VolumeInUse
-		return store.Volumes.Put(tx, &next)
+	if v.Instance = s.Instance; v.Attached.IsZero() { // no label says when
+		v.Created, v.Attached = cmp.Or(v.Created, tx.Now()), tx.Now()
 	}
-	return store.Volumes.Put(tx, v)
+	row := store.Volumes.Get(tx, v.ID)
+	switch {
+	case cannotLoad(tx, v):
+		return notAdopted(s, "its volume %s is still loading from a snapshot that the state does not have; try again later", v.ID)
+	case row == nil:
+		row = freeVolume(tx, v)
+	case row.Instance != "" && row.Instance != s.Instance && inGuest(tx, row.Instance):
+		return notAdopted(s, "its volume %s is attached to %s", v.ID, row.Instance)
+	case Obsolete(row, s.Host, v.Filled):
+		return notAdopted(s, "its volume %s has since been restored from a backup; end the guest instead", v.ID)
+	default:
+		row = withFile(row, s.Host, v)
+	}
+	if err := errorsOf(store.Volumes.Put(tx, row), attachFound(tx, v)); err != nil {
+		return err
+	}
+	if store.Volumes.Get(tx, v.ID).Instance != s.Instance {
+		return notAdopted(s, "another volume has since been attached as %s; detach that volume, or end the guest", v.Device)
+	}
+	return nil
 }

@@ -104,6 +104,8 @@ func imageOf(c *action.Call, i *model.Instance, v *model.Volume) *model.Image {
 		if base.ISO { // the system was installed for one kind of firmware
 			out.BootMode = currentBootMode(i)
 		}
+	} else { // it was adopted, and the state does not know its image
+		out.BootMode, out.SecureBoot, out.TPM = currentBootMode(i), slices.Contains(i.Firmware, model.FirmwareSecureBoot), ptr.Val(tpmSupport(i))
 	}
 	out.Hardware = model.StoredHardware(i.HardwareSet())
 	return out

@@ -26,15 +26,13 @@ var currentTerm = []byte("CurrentTerm")
 // firstTerm is the term of a state that was restored: it begins a log of its own.
 const firstTerm = 1
 
-// generation is by how much the index grows when a state is made the truth on purpose, though
-// others may have seen a newer one: more than any log has entries. Epochs are indexes, so
-// that who has seen the newer one takes this one for newer still.
-const generation = 1 << 32
-
 // Restore makes a server of its own, in a Dir without state, that begins with a state of
 // WriteState. address is where the others will reach it.
 func Restore(cfg Config, address string, state io.Reader) error {
 	cfg = cfg.withDefaults()
+	if cfg.Storage != nil {
+		return restoreTo(cfg.disk, cfg.raftConfig(), address, state)
+	}
 	if old, err := os.ReadDir(cfg.Dir); err == nil && len(old) > 0 {
 		return fmt.Errorf("consensus: %s already contains cluster state", cfg.Dir)
 	}
@@ -55,7 +53,7 @@ func restoreTo(d *disk, rc *raft.Config, address string, state io.Reader) error 
 		return err
 	}
 	// The index goes on from the epochs that the state has seen: those are indexes.
-	index := uint64(max(replica.Version().Epoch, replica.Version().Rev)) + generation
+	index := uint64(max(replica.Version().Epoch, replica.Version().Rev)) + store.Generation
 	_, trans := raft.NewInmemTransport(raft.ServerAddress(address))
 	self := raft.Configuration{Servers: []raft.Server{{ID: rc.LocalID, Address: raft.ServerAddress(address)}}}
 	if err := d.stable.SetUint64(currentTerm, firstTerm); err != nil {
@@ -99,7 +97,7 @@ func (n *Node) beginGeneration(d *disk, self raft.Configuration, trans raft.Tran
 	if err != nil || len(all) == 0 {
 		return errors.Join(errors.New("the snapshot of the recovered state was not found"), err)
 	}
-	index := all[0].Index + generation
+	index := all[0].Index + store.Generation
 	sink, err := d.snaps.Create(raft.SnapshotVersionMax, index, all[0].Term, self, index, trans)
 	if err != nil {
 		return err

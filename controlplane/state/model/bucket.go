@@ -45,7 +45,8 @@ type Bucket struct {
 // ARN returns the bucket's ARN.
 func (b *Bucket) ARN() string { return BucketARN(b.Name) }
 
-// StableID returns ID without its store. It stays the same when a restore puts the bucket into another store.
+// StableID returns ID without its store. A bucket whose store was lost has none until the leader has replaced it. The ID stays
+// the same when a restore puts the bucket into another store.
 func (b *Bucket) StableID() string { return strings.TrimPrefix(b.ID, b.Store+"-") }
 
 // BucketARN returns the ARN of a bucket, or of an object given as BUCKET/KEY.

@@ -20,6 +20,10 @@ var ErrNewerSchema = errors.New("written with a newer schema than this release s
 // the line it is in, Rev counts all versions and only grows.
 type Version struct{ Epoch, Rev int64 }
 
+// Generation is added to the log's index when a state is restored or recovered. It is more than any log has entries, so a host
+// that has seen a later state accepts the restored one.
+const Generation = 1 << 32
+
 // Meta says on whose behalf an update runs. It goes to the log, which is the audit trail.
 type Meta struct{ Action, Actor, RequestID string }
 

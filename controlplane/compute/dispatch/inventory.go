@@ -1,0 +1,129 @@
+package dispatch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// justJoined is how long a new host may still bring the volumes that it had before it was removed.
+const justJoined = 10 * time.Minute
+
+// needsInventory reports whether a host may have something that the state does not know.
+func (s *Server) needsInventory(hello *agentpb.Hello) bool {
+	v := s.DB.Stale()
+	was, h := hello.History, store.Hosts.Get(v, hello.HostId)
+	if was == nil || h == nil || was.Cluster != s.history(v).Cluster || !v.Knows(13) {
+		return false
+	}
+	restores := v.Version().Epoch / store.Generation
+	return was.Epoch/store.Generation < restores || hello.Rejoined && (restores > 0 || time.Since(h.Registered) < justJoined)
+}
+
+// takeInventory asks a host what it has, and records that before the host gets any assignments. It returns the volumes whose
+// files there are obsolete.
+func (s *Server) takeInventory(stream agentpb.Control_SessionServer, host string) (obsolete []string, err error) {
+	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_SendInventory{SendInventory: true}}); err != nil {
+		return nil, err
+	}
+	answer, err := stream.Recv()
+	if err != nil {
+		return nil, err
+	}
+	in := answer.GetInventory()
+	if in == nil {
+		return nil, errors.New("the host did not send its inventory")
+	}
+
+	ctx, listed := stream.Context(), map[string]bool{}
+	for _, v := range in.Volumes {
+		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
+		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
+			obsolete = append(obsolete, v.Id)
+		}
+	}
+	err = s.updateInventory(ctx, host, func(tx *store.Tx) error { return lifecycle.NoteAbsent(tx, host, listed) })
+	if err != nil {
+		return nil, err
+	}
+	for _, found := range s.groups(host, in, listed) {
+		if err := s.takeFound(ctx, host, found); err != nil {
+			return nil, err
+		}
+	}
+	s.Log.Info("compared a host's guests and volumes with the state", "host_id", host, "volumes", len(in.Volumes), "boots", len(in.Boots))
+	return obsolete, nil
+}
+
+func (s *Server) updateInventory(ctx context.Context, host string, fn func(*store.Tx) error) error {
+	return s.DB.Update(ctx, store.Meta{Action: "TakeInventory", Actor: host}, fn)
+}
+
+// takeFound records one group. A guest that cannot be adopted, for example because its subnet is unknown, becomes a stray.
+func (s *Server) takeFound(ctx context.Context, host string, found lifecycle.Found) error {
+	take := func(tx *store.Tx) error { return lifecycle.TakeFound(tx, host, found) }
+	err := s.updateInventory(ctx, host, take)
+	if err == nil || found.Guest == nil || ctx.Err() != nil || errors.Is(err, store.ErrNotLeader) || errors.Is(err, store.ErrUnknownOutcome) {
+		return err
+	}
+	s.Log.Warn("cannot adopt a guest", "host_id", host, "instance_id", found.Instance, "err", err)
+	found.Guest = nil
+	return s.updateInventory(ctx, host, take)
+}
+
+// groups sorts an inventory by instance. Each detached volume is a group of its own.
+func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.Found) {
+	groups, volumes := map[string]lifecycle.Found{}, map[string]*agentpb.Volume{}
+	for _, v := range in.Volumes {
+		volumes[v.Id] = v
+	}
+	for _, b := range in.Boots {
+		found := lifecycle.Found{
+			Instance: b.InstanceId, Epoch: b.Epoch, LastEpoch: b.LastEpoch, Cause: model.EndCause(b.Cause), DiskDeleted: b.DiskDeleted,
+			Assigned: b.Assigned != nil,
+		}
+		if b.Assigned != nil && found.Cause != model.EndMoved {
+			found.Guest = guestOf(host, b.Assigned, volumes)
+		}
+		groups[b.InstanceId] = found
+	}
+	for _, v := range in.Volumes {
+		if !listed[v.Id] || v.Label == nil || !ids.Valid(ids.Volume, v.Id) {
+			continue
+		}
+		key := cmp.Or(v.Label.Instance, v.Id)
+		found := groups[key]
+		found.Instance = v.Label.Instance
+		found.Volumes = append(found.Volumes, lifecycle.FoundVolume{Volume: fromLabelled(host, v), Copying: v.To != ""})
+		groups[key] = found
+	}
+	for _, key := range slices.Sorted(maps.Keys(groups)) {
+		out = append(out, groups[key])
+	}
+	return out
+}
+
+// guestOf returns the rows of an assigned boot, or nil if the assignment is incomplete.
+func guestOf(host string, b *agentpb.Boot, volumes map[string]*agentpb.Volume) *lifecycle.Adoption {
+	g := &agentpb.KeptGuest{Boot: b, Volume: volumes[b.RootVolume], Phase: int32(model.PhaseRunning)}
+	for _, d := range b.Disks {
+		if v := volumes[d.VolumeId]; v != nil {
+			g.Disks = append(g.Disks, v)
+		}
+	}
+	stray, err := toStray(host, g)
+	if err != nil {
+		return nil
+	}
+	rows, _ := adoption(stray) // nil with an error
+	return rows
+}

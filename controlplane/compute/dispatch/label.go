@@ -1,0 +1,55 @@
+package dispatch
+
+import (
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// toLabel leaves out what changes while a volume is used, so that labels cause few updates.
+func toLabel(v *model.Volume) *agentpb.VolumeLabel {
+	return &agentpb.VolumeLabel{
+		Account: v.Account, Region: v.Region, Zone: v.Zone, Type: v.Type, Iops: int32(v.IOPS), ThroughputMib: int32(v.ThroughputMiB),
+		Snapshot: v.SnapshotID, KmsKey: v.KMSKey, DataKey: v.DataKey,
+		Instance: v.Instance, Device: v.Device, DeleteOnTermination: v.DeleteOnTermination, Attachment: v.Attachment, Hotplugged: v.Hotplugged,
+		Created: toNanos(v.Created), Attached: toNanos(v.Attached), Detached: toNanos(v.Detached), Filled: toNanos(v.Filled),
+		Moves: v.Moves, Ancestors: v.Ancestors, Name: v.Tags["Name"], Origin: v.Tags[model.TagOrigin],
+	}
+}
+
+// fromLabelled returns the row of a volume that a host has with a label.
+func fromLabelled(host string, in *agentpb.Volume) model.Volume {
+	l := in.Label
+	v := model.Volume{
+		ID: in.Id, Owned: model.Owned{Account: l.Account, Region: l.Region}, Zone: l.Zone, Host: host,
+		SizeGiB: int(in.SizeGib), Type: l.Type, IOPS: int(l.Iops), ThroughputMiB: int(l.ThroughputMib),
+		ImageDigest: in.ImageDigest, SnapshotID: l.Snapshot, KMSKey: l.KmsKey, DataKey: l.DataKey, Made: in.Exists, Loading: in.Loading,
+		Instance: l.Instance, Device: l.Device, DeleteOnTermination: l.DeleteOnTermination, Attachment: l.Attachment, Hotplugged: l.Hotplugged,
+		Created: fromNanos(l.Created), Attached: fromNanos(l.Attached), Detached: fromNanos(l.Detached), Filled: fromNanos(l.Filled),
+		Moves: l.Moves, Ancestors: l.Ancestors, Tags: model.Tags{},
+	}
+	if in.Restored {
+		v.Restore = model.RestoreLoading
+	}
+	for key, value := range map[string]string{"Name": l.Name, model.TagOrigin: l.Origin} {
+		if value != "" {
+			v.Tags[key] = value
+		}
+	}
+	return v
+}
+
+func toNanos(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixNano()
+}
+
+func fromNanos(n int64) time.Time {
+	if n == 0 {
+		return time.Time{}
+	}
+	return time.Unix(0, n).UTC()
+}

@@ -1,0 +1,169 @@
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// Found is what a host has of one instance, or one detached volume. The state may be older than the host's knowledge, because it
+// was restored, or newer, because the host was off. See DESIGN.md.
+type Found struct {
+	Instance string
+	Volumes  []FoundVolume
+
+	// Epoch is that of the instance's latest boot on the host, or 0. LastEpoch includes failed migrations.
+	Epoch, LastEpoch int64
+	Cause            model.EndCause
+	DiskDeleted      bool
+	// Assigned says that the host was not finished with that boot. Guest has its rows, unless the guest has migrated away.
+	Assigned bool
+	Guest    *Adoption
+}
+
+// TakeFound brings the state up to what a host has.
+func TakeFound(tx *store.Tx, host string, f Found) error {
+	i := store.Instances.Get(tx, f.Instance)
+	if i == nil && f.Assigned && f.Cause == model.EndNone {
+		// The guest becomes a stray, and Adopt records the volumes that are as new as it is.
+		f.Volumes = slices.DeleteFunc(slices.Clone(f.Volumes), func(v FoundVolume) bool { return store.Volumes.Get(tx, v.ID) == nil })
+	}
+	if i != nil && f.LastEpoch > i.LastEpoch { // the host would refuse an epoch that it has had
+		next := *i
+		next.LastEpoch = f.LastEpoch
+		if err := store.Instances.Put(tx, &next); err != nil {
+			return err
+		}
+	}
+	if i != nil && !speaksFor(tx, host, i) {
+		i = nil
+	}
+
+	for _, v := range f.Volumes {
+		if err := takeVolume(tx, host, f, v, i); err != nil {
+			return err
+		}
+		for _, id := range v.Ancestors {
+			if err := forgetReplaced(tx, id); err != nil {
+				return err
+			}
+		}
+	}
+	if i == nil || i.Effective() == model.WantTerminated {
+		return nil
+	}
+	if err := takeBoot(tx, host, f); err != nil {
+		return err
+	}
+	_, err := Settle(tx, i.ID)
+	return err
+}
+
+// restoreRuns reports whether the operator is restoring the cloud. Only then may a host claim what the state has on another
+// host, or have a guest adopted.
+func restoreRuns(r store.Reader) bool {
+	p := store.BackupPlans.Get(r, model.BackupPlanID)
+	return p != nil && p.Restore.Running()
+}
+
+// speaksFor reports whether a host's inventory may change an instance.
+func speaksFor(r store.Reader, host string, i *model.Instance) bool {
+	root := store.Volumes.Get(r, i.RootVolume)
+	return restoreRuns(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
+}
+
+// takeBoot makes the host's latest boot the instance's, if it is later than the state's.
+func takeBoot(tx *store.Tx, host string, f Found) error {
+	i := store.Instances.Get(tx, f.Instance)
+	b := Boot(tx, i)
+	same := b != nil && b.Epoch == f.Epoch && b.Host == host
+	if same && f.Guest != nil && f.Guest.Instance.RebootCount > i.RebootCount {
+		next := *i
+		next.RebootCount, i = f.Guest.Instance.RebootCount, &next
+		if err := store.Instances.Put(tx, i); err != nil {
+			return err
+		}
+	}
+
+	terminated := f.DiskDeleted && f.Cause == model.EndAsked
+	switch {
+	case f.Epoch <= i.Epoch && !same, restoredSince(tx, i, host, f):
+		return nil
+	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
+		return detachUnused(tx, f) // the host's reports do the rest
+	}
+
+	if err := stopAt(tx, i, host, f.Epoch); err != nil {
+		return err
+	}
+	if terminated {
+		_, err := endedBefore(tx, store.Instances.Get(tx, i.ID), true)
+		return err
+	}
+	if f.Guest == nil || !restoreRuns(tx) || !hasItsVolumes(tx, host, f.Guest) {
+		return nil // a guest that runs becomes a stray
+	}
+	if _, err := Adopt(tx, &model.Stray{Host: host, Instance: i.ID, Epoch: f.Epoch}, f.Guest); err != nil {
+		return err
+	}
+	return detachUnused(tx, f)
+}
+
+// restoredSince reports whether an instance's root volume was restored elsewhere after all that a host knows.
+func restoredSince(r store.Reader, i *model.Instance, host string, f Found) bool {
+	var known time.Time
+	for _, v := range f.Volumes {
+		known = slices.MaxFunc([]time.Time{known, v.Filled, v.Attached}, time.Time.Compare)
+	}
+	return Obsolete(store.Volumes.Get(r, i.RootVolume), host, known)
+}
+
+// hasItsVolumes reports whether the state now has all volumes of a guest attached, and within its host's reach.
+func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
+	return !slices.ContainsFunc(guest.volumes(), func(found model.Volume) bool {
+		v := store.Volumes.Get(r, found.ID)
+		return v == nil || v.Instance != guest.Instance.ID || v.Host != host && !sameStorage(r, v.Host, host)
+	})
+}
+
+// stopAt releases all boots of an instance, and leaves it stopped after the boot of an epoch.
+func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
+	last := model.Boot{Instance: i.ID, Account: i.Account}
+	for _, b := range slices.Collect(store.Boots.By(tx, "instance", i.ID)) {
+		if b.Epoch == i.Epoch {
+			last.VCPUs, last.MemoryMiB, last.Network = b.VCPUs, b.MemoryMiB, b.Network
+		}
+		if err := releaseBoot(tx, b); err != nil {
+			return err
+		}
+	}
+	if last.ID = model.BootID(i.ID, epoch); epoch > i.Epoch {
+		last.Epoch, last.Host, last.Phase, last.Cause, last.Created, last.LastChange = epoch, host, model.PhaseReleased, model.EndAsked, tx.Now(), tx.Now()
+		if err := store.Boots.Put(tx, &last); err != nil {
+			return err
+		}
+	}
+
+	next := *i
+	next.Epoch, next.Desired, next.DesiredAt, next.ForceStop, next.Outcome = epoch, model.WantStopped, tx.Now(), false, model.Outcome{}
+	next.Reason = model.ReasonFor("Server.Restored", "the servers were restored from an earlier state, and no host has reported a running guest")
+	next.Transition, next.Memory, next.Saved = next.Reason.Code, "", model.SavedGuest{}
+	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), guestGone(tx, i.ID, false))
+}
+
+// releaseBoot ends a boot that a later boot proves to be over.
+func releaseBoot(tx *store.Tx, b *model.Boot) error {
+	if b.Phase >= model.PhaseReleased {
+		return nil
+	}
+	end := *b
+	if end.Phase, end.LastChange = model.PhaseReleased, tx.Now(); b.Phase < model.PhaseEnded {
+		end.Cause = model.EndAsked
+		if err := letGoOf(tx, b); err != nil {
+			return err
+		}
+	}
+	return errorsOf(store.Boots.Put(tx, &end), freeDevices(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: end.Phase}))
+}

@@ -1,0 +1,86 @@
+package lifecycle
+
+import (
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// restoredWorld has the stopped instance "a" on host-1, and a second host.
+func restoredWorld(t *testing.T, restoreRuns bool) *world {
+	w := newWorld(t)
+	w.running("a", nil)
+	w.stop("a", true)
+	w.reported("a", 1, model.PhaseReleased, model.EndAsked)
+	w.hostWith("host-2", "", "")
+	if restoreRuns {
+		w.update(func(tx *store.Tx) error {
+			return store.BackupPlans.Put(tx, &model.BackupPlan{ID: model.BackupPlanID, Restore: model.BackupRestore{Begun: tx.Now()}})
+		})
+	}
+	return w
+}
+
+// claims has a host report the root volume of "a", with a change.
+func (w *world) claims(host string, change func(*FoundVolume)) {
+	found := FoundVolume{Volume: *w.volume("vol-a")}
+	found.Host = host
+	change(&found)
+	w.update(func(tx *store.Tx) error {
+		return TakeFound(tx, host, Found{Instance: "a", Volumes: []FoundVolume{found}})
+	})
+}
+
+func moves(n int64, copying bool) func(*FoundVolume) {
+	return func(v *FoundVolume) { v.Moves, v.Copying = n, copying }
+}
+
+func TestInventoryFindsTheLatestFile(t *testing.T) {
+	for name, c := range map[string]struct {
+		restoreRuns bool
+		do          func(*world)
+		want        string
+	}{
+		"it was moved": {true, func(w *world) { w.claims("host-2", moves(1, false)) }, "host-2"},
+		"the source returns first": {true, func(w *world) {
+			w.claims("host-1", moves(1, true))
+			w.claims("host-2", moves(1, false))
+		}, "host-2"},
+		"the source returns last": {true, func(w *world) {
+			w.claims("host-2", moves(1, false))
+			w.claims("host-1", moves(1, true))
+		}, "host-2"},
+		"it was moved back": {true, func(w *world) {
+			w.claims("host-1", moves(2, false))
+			w.claims("host-2", moves(1, false))
+		}, "host-1"},
+		"it was restored since": {true, func(w *world) {
+			w.claims("host-1", func(v *FoundVolume) { v.Filled = time.Now() })
+			w.claims("host-2", func(v *FoundVolume) { v.Filled, v.Moves = time.Time{}, 5 })
+		}, "host-1"},
+		"no restore runs": {false, func(w *world) { w.claims("host-2", moves(1, false)) }, "host-1"},
+		"no restore runs, but its host lacks it": {false, func(w *world) {
+			w.update(func(tx *store.Tx) error { return NoteAbsent(tx, "host-1", nil) })
+			w.claims("host-2", moves(1, false))
+		}, "host-2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := restoredWorld(t, c.restoreRuns)
+			c.do(w)
+			if v := w.volume("vol-a"); v.Host != c.want || v.Missing || v.Instance != "a" {
+				t.Errorf("the volume is %+v, want it on %s", v, c.want)
+			}
+		})
+	}
+}
+
+func TestInventoryOfATerminatedInstance(t *testing.T) {
+	w := restoredWorld(t, true)
+	w.update(func(tx *store.Tx) error {
+		return TakeFound(tx, "host-1", Found{Instance: "a", Epoch: 3, LastEpoch: 3, Cause: model.EndAsked, DiskDeleted: true})
+	})
+	w.wantState("a", "terminated")
+	w.wantUsage()
+}

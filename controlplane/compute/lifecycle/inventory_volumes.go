@@ -1,0 +1,185 @@
+package lifecycle
+
+import (
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// FoundVolume is a volume of which a host has the whole file.
+type FoundVolume struct {
+	model.Volume
+	// Copying says that another host was copying the file.
+	Copying bool
+}
+
+// Obsolete reports whether a volume was restored on another host after a host's file of it was filled. The row may be nil.
+func Obsolete(row *model.Volume, host string, filled time.Time) bool {
+	return row != nil && row.Filled.After(filled) && !slices.Contains(row.Hosts(), host)
+}
+
+// NoteAbsent marks the volumes as missing that the state has on a host, and that the host does not list. Another host may have them.
+func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
+	for _, v := range slices.Collect(store.Volumes.By(tx, "host", host)) {
+		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting || !copies.Written(tx, v) {
+			continue
+		}
+		next := *v
+		next.Missing, next.Fault = true, "its host no longer has it: it was moved or deleted after the restored state was saved"
+		if err := errorsOf(store.Volumes.Put(tx, &next), forgetReplaced(tx, v.ID)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// forgetReplaced deletes the row of a missing volume if another volume has taken its place, as in a rollback.
+func forgetReplaced(tx *store.Tx, id string) error {
+	if old := store.Volumes.Get(tx, id); old == nil || !old.Missing {
+		return nil
+	}
+	for v := range store.Volumes.List(tx) {
+		if slices.Contains(v.Ancestors, id) && !lastAttachmentChange(v).IsZero() {
+			return errorsOf(detachAt(tx, id, tx.Now()), store.Volumes.Delete(tx, id))
+		}
+	}
+	return nil
+}
+
+// takeVolume records where a volume is, and to which instance it is attached. That instance is nil if it may not be changed.
+func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.Instance) error {
+	row := store.Volumes.Get(tx, found.ID)
+	switch {
+	case cannotLoad(tx, &found.Volume):
+		return nil
+	case row == nil && store.Accounts.Get(tx, found.Account) == nil:
+		return nil
+	case row == nil:
+		row = freeVolume(tx, &found.Volume)
+		row.Attached, row.Detached = time.Time{}, time.Time{}
+	case !isLater(tx, host, f, found, row, i):
+		return nil
+	default:
+		row = withFile(row, host, &found.Volume)
+	}
+	if err := store.Volumes.Put(tx, row); err != nil {
+		return err
+	}
+
+	if !lastAttachmentChange(&found.Volume).After(lastAttachmentChange(row)) {
+		return nil
+	}
+	if i == nil || i.Effective() == model.WantTerminated || found.Instance == "" {
+		return detachAt(tx, row.ID, lastAttachmentChange(&found.Volume))
+	}
+	return attachFound(tx, &found.Volume)
+}
+
+// cannotLoad reports whether a host's file of a volume is incomplete, and the state does not have the snapshot with the rest.
+func cannotLoad(r store.Reader, found *model.Volume) bool {
+	row, s := store.Volumes.Get(r, found.ID), store.Snapshots.Get(r, found.SnapshotID)
+	return found.Loading && (row == nil || row.Filled.Before(found.Filled)) && (s == nil || !s.Usable())
+}
+
+// isLater reports whether a host's file of a volume is at least as recent as the one that the state knows.
+func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model.Volume, i *model.Instance) bool {
+	migrated := f.Assigned && f.Cause == model.EndMoved
+	switch own := slices.Contains(row.Hosts(), host); {
+	case row.Filled.After(found.Filled), row.Account != found.Account, own && row.State == model.VolumeDeleting:
+		return false
+	case row.Host == "":
+		return true
+	case found.Moves < row.Moves, found.Moves == row.Moves && found.Copying && row.Host != host && !row.Missing:
+		return false
+	case row.Host == host:
+		return true
+	case sameStorage(r, row.Host, host), !found.Made, migrated && (i == nil || i.Epoch > f.Epoch):
+		return false
+	default:
+		return own || row.Missing || restoreRuns(r)
+	}
+}
+
+// withFile returns a row with what a host knows of the volume's file.
+func withFile(row *model.Volume, host string, found *model.Volume) *model.Volume {
+	next := *row
+	next.Host, next.From, next.Moves, next.Missing, next.Fault = host, "", max(row.Moves, found.Moves), false, ""
+	next.Leftovers = slices.DeleteFunc(slices.Clone(row.Leftovers), func(h string) bool { return h == host })
+	next.SizeGiB, next.Made, next.Loading = max(row.SizeGiB, found.SizeGiB), row.Made || found.Made, row.Loading && found.Loading
+	if found.Filled.After(row.Filled) || row.Host == "" {
+		next.SnapshotID, next.ImageDigest, next.Filled, next.Ancestors = found.SnapshotID, found.ImageDigest, found.Filled, found.Ancestors
+		next.Made, next.Loading, next.Restore = found.Made, found.Loading, found.Restore
+	}
+	if !next.Loading || next.Restore.Blocks() {
+		next.Restore, next.Loaded = found.Restore, 0
+	}
+	if row.State == model.VolumeError || row.State == model.VolumeDeleting {
+		next.State, next.Instance, next.Device, next.Attachment = model.VolumeAvailable, "", "", ""
+	}
+	return &next
+}
+
+func lastAttachmentChange(v *model.Volume) time.Time {
+	if v.Detached.After(v.Attached) {
+		return v.Detached
+	}
+	return v.Attached
+}
+
+// detachAt detaches a volume as of an earlier time, so that what another host knows of later times still counts.
+func detachAt(tx *store.Tx, id string, at time.Time) error {
+	if v := store.Volumes.Get(tx, id); v.Instance != "" {
+		if err := volumeDetached(tx, v); err != nil {
+			return err
+		}
+	}
+	next := *store.Volumes.Get(tx, id)
+	next.Detached = at
+	return store.Volumes.Put(tx, &next)
+}
+
+// attachFound attaches a volume as its host has it, in place of the volume that the state has at that device. It leaves the
+// volume detached if the other one is more recent.
+func attachFound(tx *store.Tx, found *model.Volume) error {
+	if err := detachAt(tx, found.ID, found.Detached); err != nil {
+		return err
+	}
+	for _, other := range volumesOf(tx, found.Instance) {
+		if other.Device != found.Device {
+			continue
+		}
+		if other.Attached.After(found.Attached) || other.Filled.After(found.Attached) {
+			return nil
+		}
+		if err := detachAt(tx, other.ID, lastAttachmentChange(other)); err != nil {
+			return err
+		}
+	}
+
+	v, i := *store.Volumes.Get(tx, found.ID), *store.Instances.Get(tx, found.Instance)
+	v.State, v.Instance, v.Device, v.DeleteOnTermination = model.VolumeInUse, i.ID, found.Device, found.DeleteOnTermination
+	v.Attachment, v.Attached, v.Hotplugged, v.Bin = found.Attachment, found.Attached, found.Hotplugged, model.Bin{}
+	if v.Device == i.RootDevice {
+		i.RootVolume = v.ID
+	}
+	return errorsOf(store.Volumes.Put(tx, &v), store.Instances.Put(tx, &i))
+}
+
+// detachUnused detaches the volumes that the state has confirmed in a guest, and that the guest no longer has.
+func detachUnused(tx *store.Tx, f Found) error {
+	if f.Guest == nil || !inGuest(tx, f.Instance) {
+		return nil
+	}
+	for _, v := range DataVolumes(tx, store.Instances.Get(tx, f.Instance)) {
+		if v.Arriving || slices.ContainsFunc(f.Guest.Disks, func(d model.Volume) bool { return d.ID == v.ID }) {
+			continue
+		}
+		if err := detachAt(tx, v.ID, lastAttachmentChange(v)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,72 @@
+package agent
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// inventory lists this host's volumes and boots for a server that was restored from an older state.
+func (a *Agent) inventory() (*agentpb.Inventory, error) {
+	boots, err := a.exec.LastBoots()
+	if err != nil {
+		return nil, err
+	}
+	a.set.Each("boot/", func(i *agentpb.Item) {
+		want := proto.CloneOf(i.GetBoot())
+		if want.Metadata != nil {
+			want.Metadata.UserData, want.Metadata.Tags = nil, nil
+		}
+		last := boots[want.InstanceId]
+		if last == nil || last.Epoch < want.Epoch && want.From == nil {
+			last = &agentpb.LastBoot{InstanceId: want.InstanceId, LastEpoch: last.GetLastEpoch()}
+			boots[want.InstanceId] = last
+		}
+		if last.LastEpoch = max(last.LastEpoch, want.Epoch); want.From == nil && last.Epoch <= want.Epoch {
+			last.Epoch, last.Assigned = want.Epoch, want
+		}
+	})
+
+	out := new(agentpb.Inventory)
+	for _, id := range slices.Sorted(maps.Keys(boots)) {
+		if !ids.Valid(ids.Template, id) {
+			boots[id].DiskDeleted = a.diskDeleted(id)
+			out.Boots = append(out.Boots, boots[id])
+		}
+	}
+	a.set.Each("volume/", func(i *agentpb.Item) { out.Volumes = append(out.Volumes, a.withProgress(i.GetVolume())) })
+	return out, nil
+}
+
+// withProgress corrects an assignment that no server has updated since the volume finished loading. The volume may be nil.
+func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
+	if !v.GetLoading() || !a.reports.loaded(v.Id) {
+		return v
+	}
+	v = proto.CloneOf(v)
+	v.Loading, v.Restored, v.Exists = false, false, true
+	return v
+}
+
+// setAsideObsolete renames the files of volumes that were restored on another host. They may be newer than the backup, and the
+// next move of the volume to this host would overwrite them.
+func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
+	if a.cfg.Images == nil || a.cfg.Storage != "" { // on shared storage, the file is the restored one
+		return nil
+	}
+	for _, id := range volumes {
+		found, err := a.setVolumeAside(ctx, id)
+		if err != nil {
+			return err
+		}
+		if found {
+			a.cfg.Log.Warn("the volume was restored from a backup; its old file was renamed to *.before-restore-*", "volume", id)
+		}
+	}
+	return nil
+}
