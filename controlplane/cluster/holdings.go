@@ -74,14 +74,40 @@ func onlyOn(r store.Reader, member string) []copies.Item {
 	return copies.Without(r, copies.Machine{Host: member, Server: member})
 }
 
-// onlyBuckets returns the names of the buckets whose objects no other server has.
-func onlyBuckets(r store.Reader, server string) (names []string) {
+// onlyBuckets returns the names of the buckets whose objects no other server has. Until an upgrade to schema 13 is finished,
+// any server may be the only one with any bucket.
+func onlyBuckets(r state, server string) (names []string) {
+	if !r.Knows(13) && store.Servers.Get(r, server) != nil {
+		for b := range store.Buckets.List(r) {
+			names = append(names, b.Name)
+		}
+	}
 	for _, item := range copies.Without(r, copies.Machine{Server: server}) {
 		if item.Kind == copies.Bucket {
 			names = append(names, item.ID)
 		}
 	}
 	return names
+}
+
+// giveUp has the leader replace the buckets and images that only a server has, from backups where there are any.
+func giveUp(tx *store.Tx, server string) error {
+	for _, item := range copies.Without(tx, copies.Machine{Server: server}) {
+		var err error
+		if item.Kind == copies.Bucket {
+			b := *store.Buckets.Get(tx, item.ID)
+			b.ID, b.Store = b.StableID(), ""
+			err = store.Buckets.Put(tx, &b)
+		} else if item.Backup != "" {
+			plan := *store.BackupPlans.Get(tx, model.BackupPlanID)
+			plan.Restore.ImagesLeft = append(slices.Clone(plan.Restore.ImagesLeft), store.Images.Get(tx, item.ID).Digest)
+			err = store.BackupPlans.Put(tx, &plan)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // writeLocalFacts updates the leader's own row. The other servers announce theirs.

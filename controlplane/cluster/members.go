@@ -348,7 +348,12 @@ type RemoveOptions struct {
 // Remove shuts a server or a host out: its certificate is refused from now on, and a server leaves Raft.
 func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) error {
 	n := c.node.Load()
-	if only := onlyBuckets(n.Stale(), id); len(only) > 0 && !allow.Lost {
+	switch only := onlyBuckets(n.Stale(), id); {
+	case len(only) == 0 || allow.Lost:
+	case !n.Stale().Knows(13):
+		return apierr.New("DependencyViolation", "%s stays: it may have the only copy of S3 buckets, which is not recorded until the upgrade "+
+			"is finished. Check its directory of buckets, and add --lost", id)
+	default:
 		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move its directory of buckets "+
 			"to another server, or add --lost to give them up; --dry-run lists them", id, only[0])
 	}
@@ -389,6 +394,9 @@ func (c *Cluster) ForgetKey(ctx context.Context, id string) error {
 
 func (c *Cluster) shutOut(ctx context.Context, id, actor string) error {
 	return c.node.Load().Update(ctx, store.Meta{Action: "RemoveMember", Actor: actor}, func(tx *store.Tx) error {
+		if err := giveUp(tx, id); err != nil {
+			return err
+		}
 		return ShutOut(tx, id)
 	})
 }

@@ -53,6 +53,7 @@ func TestServerWithTheBucketsStays(t *testing.T) {
 	if out := follower.MustCLI("cluster", "remove", leader.ID(), "--lost"); !strings.Contains(out, "bucket data: lost") {
 		t.Errorf("the removal printed %q", out)
 	}
+	follower.awaitS3(http.StatusOK, "PUT", "/data/new", "the bucket is empty, and works")
 }
 
 func TestBucketsOutliveTheLeader(t *testing.T) {
