@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -134,24 +135,29 @@ func (e *Env) Check(c *action.Call, name string, in wire.Input) error {
 	return err
 }
 
-func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Action[*action.Call], error) {
+func (e *Env) find(name string) (*wire.Action[*action.Call], error) {
 	service, name, _ := strings.Cut(name, ":")
 	of := e.Registry.Service(service)
 	if of == nil {
 		return nil, fmt.Errorf("kit: the service %s is not installed", service)
 	}
-	a, err := e.Registry.Find(of, name)
+	return e.Registry.Find(of, name)
+}
+
+func (e *Env) authorize(c *action.Call, name string, in wire.Input) (*wire.Action[*action.Call], error) {
+	a, err := e.find(name)
 	if err != nil {
 		return nil, err
 	}
 	return a, e.Access.Authorize(c, wire.Access{
-		Action: of.Action(name), ResourcePolicies: e.Registry.HasPolicies(of),
+		Action: a.Of.Action(a.Name), ResourcePolicies: e.Registry.HasPolicies(a.Of),
 		Resources: func() []wire.Resource { return e.Registry.Resources(a, c, in) },
 	})
 }
 
 // Run authorizes and runs an action, such as "ec2:RunInstances", in the call's transaction. Services call each
-// other through it. c is the client's call, or one from ActFor. The request is not decoded, so it must be well-formed.
+// other through it. c is the client's call, or one from ActFor. The request is not decoded, so it must be well-formed. For
+// a user's values, or an action that has a part outside the transaction, use Prepare.
 func (e *Env) Run(c *action.Call, name string, in wire.Input) (wire.Output, error) {
 	a, err := e.authorize(c, name, in)
 	if err != nil {
@@ -159,6 +165,38 @@ func (e *Env) Run(c *action.Call, name string, in wire.Input) (wire.Output, erro
 	}
 	inner := *c // the inner action must not overwrite the outer one's Made
 	return a.Call(&inner, in)
+}
+
+// Prepared is a request that is ready for its transaction.
+type Prepared struct {
+	name   string
+	in     wire.Input
+	result any
+}
+
+// Prepare decodes a request as if a client had sent it, authorizes it, and runs the part of its action that comes before the
+// transaction. The call must be on a view.
+func (e *Env) Prepare(c *action.Call, name string, form url.Values) (*Prepared, error) {
+	a, err := e.find(name)
+	if err != nil {
+		return nil, err
+	}
+	p := &Prepared{name: name}
+	if p.in, err = a.Decode(form); err != nil {
+		return nil, err
+	}
+	if err := e.Check(c, name, p.in); err != nil {
+		return nil, err
+	}
+	p.result, err = a.Prepare(c.Within(c.Context), p.in)
+	return p, err
+}
+
+// RunPrepared is Run for the result of Prepare.
+func (e *Env) RunPrepared(c *action.Call, p *Prepared) (wire.Output, error) {
+	prepared := *c
+	prepared.Prepared = p.result
+	return e.Run(&prepared, p.name, p.in)
 }
 
 // Do is Run for a caller that needs the typed answer.

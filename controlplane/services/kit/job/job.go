@@ -6,10 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/url"
 	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -23,6 +25,8 @@ type Run struct {
 	Env *kit.Env
 	// Job is a copy of the row. A step may set its Result.
 	Job *model.Job
+	// Answer is the response to the step's Request.
+	Answer wire.Output
 }
 
 // Step is one step of a kind of job whose plan and record is a *D.
@@ -34,6 +38,8 @@ type Step[D any] struct {
 	Title string // for people
 	Do    func(*D, *Run) error
 	Undo  func(*D, *Run) error // may be nil
+	// Request names an action, such as "s3:CreateBucket", that runs as a client's would, in Do's transaction and before Do. It may be nil.
+	Request func(*D) (action string, form url.Values)
 	// Cancelable says that the user may give the job up while this step waits.
 	Cancelable bool
 	// Final says that the job has taken effect when this step is reached. If it fails, nothing is undone.
@@ -63,7 +69,15 @@ func Define[D any](name string, steps ...Step[D]) *Kind {
 
 	k := &Kind{name, map[string]Step[[]byte]{}}
 	for _, s := range steps {
-		k.steps[s.Name] = Step[[]byte]{s.Name, s.Title, untyped(s.Do), untyped(s.Undo), s.Cancelable, s.Final}
+		step := Step[[]byte]{Name: s.Name, Title: s.Title, Do: untyped(s.Do), Undo: untyped(s.Undo), Cancelable: s.Cancelable, Final: s.Final}
+		if s.Request != nil {
+			step.Request = func(stored *[]byte) (string, url.Values) {
+				data := new(D)
+				_ = json.Unmarshal(*stored, data) // Do reports the error
+				return s.Request(data)
+			}
+		}
+		k.steps[s.Name] = step
 	}
 	return k
 }

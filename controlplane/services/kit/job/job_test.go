@@ -2,6 +2,8 @@ package job_test
 
 import (
 	"errors"
+	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -167,4 +169,33 @@ func TestEndedJobsAreForgotten(t *testing.T) {
 			t.Errorf("left: %v, %v", left, err)
 		}
 	})
+}
+
+// CreateAccessKey makes its secret before the transaction, and its handler relies on the decoder.
+func TestARequestIsDecodedAndPrepared(t *testing.T) {
+	for _, c := range []struct {
+		action       string
+		form         url.Values
+		state        model.JobState
+		result, text string
+	}{
+		{"iam:CreateAccessKey", nil, model.JobSucceeded, "*iam.CreateAccessKeyResponse", ""},
+		{"iam:CreateUser", nil, model.JobFailed, "", "serName"},
+		{"iam:CreateUser", url.Values{"UserName": {"ada"}, "Colour": {"red"}}, model.JobFailed, "", "Colour"},
+	} {
+		b := newBench(t, nil)
+		b.engine.Kinds[0] = job.Define("test", job.Step[[]string]{
+			Name:    "call",
+			Request: func(*[]string) (string, url.Values) { return c.action, c.form },
+			Do: func(_ *[]string, r *job.Run) error {
+				r.Job.Result = fmt.Sprintf("%T", r.Answer)
+				return nil
+			},
+		})
+		id, err := b.begin("call")
+		if err != nil {
+			t.Fatal(err)
+		}
+		b.want(id, c.state, c.result, c.text)
+	}
 }

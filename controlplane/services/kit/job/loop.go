@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -56,11 +57,12 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.T
 	var tried *model.Job
 	var outcome error
 	meta := store.Meta{Action: "RunJob", Actor: id}
+	ahead := e.prepare(ctx, db.Stale(), id)
 	err := db.Update(ctx, meta, func(tx *store.Tx) error {
 		if tried = store.Jobs.Get(tx, id); tried == nil || !tried.Active() {
 			return nil
 		}
-		outcome = e.attempt(ctx, tx, clone(tried))
+		outcome = e.attempt(ctx, tx, clone(tried), ahead)
 		return outcome
 	})
 	if outcome == nil {
@@ -78,8 +80,30 @@ func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.T
 	return min(max(now.Sub(tried.Created)/20, 50*time.Millisecond), 5*time.Second), err
 }
 
+// preparation is the outcome of preparing a step's Request.
+type preparation struct {
+	step    int
+	request *kit.Prepared
+	err     error
+}
+
+// prepare returns nil unless a job's next step has a Request.
+func (e *Engine) prepare(ctx context.Context, v store.View, id string) *preparation {
+	j := store.Jobs.Get(v, id)
+	if j == nil || j.State != model.JobRunning || e.step(j, current(j)).Request == nil {
+		return nil
+	}
+	p := &preparation{step: current(j)}
+	call, err := e.Env.ActFor(ctx, v.ReadOnly(), j.Owned, j.Delegation, arnOf(j))
+	if p.err = err; err == nil {
+		name, form := e.step(j, p.step).Request(&j.Data)
+		p.request, p.err = e.Env.Prepare(call, name, form)
+	}
+	return p
+}
+
 // attempt does or undoes a job's next step, and records its success.
-func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job) error {
+func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead *preparation) error {
 	n := current(j)
 	do, who := e.step(j, n).Do, j.Delegation
 	if j.State == model.JobUndoing { // losing a permission must not leave a job half done (ADR 228)
@@ -90,7 +114,19 @@ func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job) error 
 		return err
 	}
 
-	if err := do(&j.Data, &Run{call, e.Env, j}); err != nil {
+	run := &Run{Call: call, Env: e.Env, Job: j}
+	switch {
+	case j.State == model.JobUndoing || e.step(j, n).Request == nil:
+	case ahead == nil || ahead.step != n: // the view was behind
+		return Wait("")
+	case ahead.err != nil:
+		return ahead.err
+	default:
+		if run.Answer, err = e.Env.RunPrepared(call, ahead.request); err != nil {
+			return err
+		}
+	}
+	if err := do(&j.Data, run); err != nil {
 		return err
 	}
 	j.Steps[n] = model.JobStep{Name: j.Steps[n].Name, Done: j.State == model.JobRunning}
