@@ -178,6 +178,10 @@ func drainCommand() *cobra.Command {
 			return err
 		}
 		printDrain(cmd.OutOrStdout(), out)
+		if len(out.Stays) > 0 {
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s keeps the only current copy of %s. `mica host show %[1]s` lists them, and `mica host retire %[1]s` moves them.\n",
+				args[0], counted(len(out.Stays), "item"))
+		}
 		if !wait {
 			return nil
 		}

@@ -39,7 +39,7 @@ func describeCopy(i copies.Item) string {
 	case i.Kind == copies.Instance:
 		return what + ": returns to " + saved
 	case i.Backup != "":
-		return fmt.Sprintf("%s: only in backup %s of %s", what, i.Backup, saved)
+		return fmt.Sprintf("%s: returns to %s (%s)", what, saved, i.Backup)
 	}
 	return fmt.Sprintf("%s: returns to %s (%s)", what, saved, i.Snapshot)
 }
@@ -77,6 +77,26 @@ func (f *lossFlags) proceed(cmd *cobra.Command, loss []copies.Item) (bool, error
 	return true, nil
 }
 
+// run previews a command on a host, asks if necessary, and runs the command unless it would then affect other data.
+func (f *lossFlags) run(cmd *cobra.Command, c *adminClient, preview, method, path string, query url.Values, success string) error {
+	var planned, done adminapi.HostChange
+	if f.dryRun || !f.yes {
+		if err := c.do(cmd.Context(), http.MethodGet, preview+"?"+query.Encode(), nil, &planned); err != nil {
+			return err
+		}
+		if ok, err := f.proceed(cmd, planned.Loss); !ok {
+			return err
+		}
+	}
+
+	query.Set("accept", planned.Digest)
+	if err := c.do(cmd.Context(), method, path+"?"+query.Encode(), nil, &done); err != nil {
+		return err
+	}
+	printLoss(cmd.OutOrStdout(), success, done.Loss)
+	return nil
+}
+
 func removeHostCommand() *cobra.Command {
 	var lost bool
 	var flags lossFlags
@@ -89,23 +109,9 @@ func removeHostCommand() *cobra.Command {
 		Example: "  mica host remove h1\n" +
 			"  mica host remove h2 --lost --dry-run",
 	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
-		path, query := "/v1/hosts/"+url.PathEscape(args[0]), fmt.Sprintf("?lost=%t", lost)
-		var out adminapi.HostChange
-		if flags.dryRun || lost && !flags.yes {
-			if err := c.do(cmd.Context(), http.MethodGet, path+"/removal"+query, nil, &out); err != nil {
-				return err
-			}
-			if ok, err := flags.proceed(cmd, out.Loss); !ok {
-				return err
-			}
-		}
-
-		out = adminapi.HostChange{}
-		if err := c.do(cmd.Context(), http.MethodDelete, path+query, nil, &out); err != nil {
-			return err
-		}
-		printLoss(cmd.OutOrStdout(), "Removed "+args[0]+".", out.Loss)
-		return nil
+		path := "/v1/hosts/" + url.PathEscape(args[0])
+		flags.yes = flags.yes || !lost // the server refuses to remove a host with data
+		return flags.run(cmd, c, path+"/removal", http.MethodDelete, path, url.Values{"lost": {fmt.Sprint(lost)}}, "Removed "+args[0]+".")
 	})
 	c.Flags().BoolVar(&lost, "lost", false, "remove a host that is permanently down, and give up the data on it")
 	flags.register(c)
@@ -122,18 +128,7 @@ func restoreHostCommand() *cobra.Command {
 		Example: "  mica host restore h2 --dry-run",
 	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
 		path := "/v1/hosts/" + url.PathEscape(args[0]) + "/restore"
-		var planned, done adminapi.HostChange
-		if err := c.do(cmd.Context(), http.MethodGet, path, nil, &planned); err != nil {
-			return err
-		}
-		if ok, err := flags.proceed(cmd, planned.Loss); !ok {
-			return err
-		}
-		if err := c.do(cmd.Context(), http.MethodPost, path, nil, &done); err != nil {
-			return err
-		}
-		printLoss(cmd.OutOrStdout(), "Began to restore the missing volumes of "+args[0]+".", done.Loss)
-		return nil
+		return flags.run(cmd, c, path, http.MethodPost, path, url.Values{}, "Began to restore the missing volumes of "+args[0]+".")
 	})
 	flags.register(c)
 	return c

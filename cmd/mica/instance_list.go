@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
 )
 
 // listedInstance is an instance in the output of --json.
@@ -25,6 +28,7 @@ type listedInstance struct {
 	PrivateIP string    `json:"private_ip"`
 	IPv6      string    `json:"ipv6,omitempty"`
 	Zone      string    `json:"zone"`
+	Host      string    `json:"host,omitempty"` // only for the operator, on a server
 	Launched  time.Time `json:"launched"`
 }
 
@@ -62,10 +66,10 @@ func listInstances(cmd *cobra.Command, all bool) error {
 		return err
 	}
 	var rows []listedInstance
-	impaired := c.impairedInstances(cmd.Context())
+	impaired, hosts := c.impairedInstances(cmd.Context()), hostsOfInstances(cmd)
 	for _, i := range found {
 		row := i.listed()
-		row.Impaired = impaired[i.ID]
+		row.Impaired, row.Host = impaired[i.ID], hosts[i.ID]
 		rows = append(rows, row)
 	}
 	slices.SortFunc(rows, func(a, b listedInstance) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
@@ -98,17 +102,39 @@ func (c *awsClient) impairedInstances(ctx context.Context) map[string]bool {
 	return impaired
 }
 
+// hostsOfInstances returns the names of the hosts that have guests, by instance. It is empty unless the operator's socket answers.
+func hostsOfInstances(cmd *cobra.Command) map[string]string {
+	ctx, cancel := context.WithTimeout(cmd.Context(), 2*time.Second)
+	defer cancel()
+	var instances []adminapi.InstanceView
+	var hosts []adminapi.HostView
+	c, err := newAdminClient(cmd)
+	if err != nil || c.do(ctx, http.MethodGet, "/v1/hosts", nil, &hosts) != nil || len(hosts) < 2 || c.do(ctx, http.MethodGet, "/v1/instances", nil, &instances) != nil {
+		return nil
+	}
+
+	names, out := map[string]string{}, map[string]string{}
+	for _, h := range hosts {
+		names[h.ID] = h.Name
+	}
+	for _, i := range instances {
+		out[i.ID] = names[i.Host]
+	}
+	return out
+}
+
 // printInstances prints the table, and below it the reason of each instance that Mica stopped or terminated.
 func printInstances(cmd *cobra.Command, rows []listedInstance) {
 	t := newTable(cmd)
 	hasIPv6 := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.IPv6 != "" })
-	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}})
-	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id"})
+	hasHosts := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.Host != "" })
+	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}, {Name: "host", Hidden: !hasHosts}})
+	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id", "host"})
 	for _, i := range rows {
 		if i.Impaired {
 			i.State += " (impaired)"
 		}
-		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone, i.ID})
+		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone, i.ID, i.Host})
 	}
 	t.Render()
 	for _, i := range rows {

@@ -203,6 +203,10 @@ type HostChange struct {
 	Why map[string]string `json:"why,omitempty"`
 	// Loss is what the command destroys, or restores from an earlier snapshot.
 	Loss []copies.Item `json:"loss,omitempty"`
+	// Digest identifies Loss. A command with the parameter accept=DIGEST fails if it would affect other data.
+	Digest string `json:"digest,omitempty"`
+	// Stays is the data that only a drained host has.
+	Stays []copies.Item `json:"stays,omitempty"`
 }
 
 // onHost makes a handler of an audited change of one host.
@@ -235,6 +239,7 @@ func (a *API) drain(r *http.Request) (any, error) {
 		}
 		did, err := lifecycle.Evacuate(tx, h.ID, a.Placement)
 		out = HostChange{Host: h.ID, Stopped: slices.Sorted(maps.Keys(did.Stopped)), Moving: did.Moving, Waiting: did.Waiting, Why: did.Stopped}
+		out.Stays = staying(tx, h.ID, slices.Concat(did.Moving, did.Waiting))
 		return err
 	})
 	return out, err

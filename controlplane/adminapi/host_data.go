@@ -1,7 +1,10 @@
 package adminapi
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -38,16 +41,39 @@ func (a *API) losing(action string, change func(*http.Request, *store.Tx, string
 				return err
 			}
 			out.Host = h.ID
-			if out.Loss, err = change(r, tx, h.ID); err == nil && r.Method == http.MethodGet {
-				return errChecked
+			if out.Loss, err = change(r, tx, h.ID); err != nil {
+				return err
 			}
-			return err
+			out.Digest = lossDigest(out.Loss)
+			switch accepted := r.URL.Query().Get("accept"); {
+			case r.Method == http.MethodGet:
+				return errChecked
+			case accepted != "" && accepted != out.Digest:
+				return apierr.WithStatus(http.StatusConflict, "IncorrectState", "nothing was changed, because the list of affected data is no longer "+
+					"the one that you confirmed; run the command again")
+			}
+			return nil
 		})
 		if errors.Is(err, errChecked) {
 			err = nil
 		}
 		return out, err
 	}
+}
+
+func lossDigest(loss []copies.Item) string {
+	sum := sha256.New()
+	for _, i := range loss {
+		fmt.Fprintln(sum, i.ID, i.Snapshot, i.Backup)
+	}
+	return hex.EncodeToString(sum.Sum(nil)[:8])
+}
+
+// staying returns the data that only a host has, apart from that of the instances that leave it.
+func staying(r store.Reader, host string, leaving []string) []copies.Item {
+	return slices.DeleteFunc(copies.Without(r, copies.Machine{Host: host}), func(i copies.Item) bool {
+		return slices.Contains(leaving, i.ID) || slices.Contains(leaving, i.Instance)
+	})
 }
 
 func (a *API) removeHost(r *http.Request, tx *store.Tx, id string) (loss []copies.Item, err error) {

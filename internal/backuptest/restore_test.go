@@ -269,6 +269,7 @@ func TestRestoreInstance(t *testing.T) {
 	m := newSite(t).newMachine()
 	m.up(m.cloudFlags()...)
 	original := m.launch(m.importTiny(), zoneA, twoDisks...)
+	m.ec2("CreateTags", "ResourceId.1", original, "Tag.1.Key", "Name", "Tag.1.Value", "db")
 	first := m.scribble(original)
 	m.backupsOn(backupDisk)
 	firstBackup := m.backUp()
@@ -285,6 +286,7 @@ func TestRestoreInstance(t *testing.T) {
 		m.until(">terminated<", "DescribeInstances", "InstanceId.1", instance)
 	}
 
+	m.find(original, m.mica("backup", "restore-instance", "db", "--dry-run"))
 	copied := restoreCopy()
 	m.wantSums(copied, second)
 	m.find(`<encrypted>true<`, m.ec2("DescribeVolumes", "VolumeId.1", m.volumesOf(copied)["/dev/sdg"]))
