@@ -4,6 +4,7 @@ import { json } from "../data/api.ts";
 import type { Host } from "../data/cloud.ts";
 import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
+import { quoted } from "../data/tools.ts";
 import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
 import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
@@ -13,7 +14,7 @@ import { useRoute } from "../parts/route.ts";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
 import { Inventory } from "./devices.tsx";
-import { coreWords, hostWords } from "../words/hosts.ts";
+import { coreWords, dataWords, hostWords } from "../words/hosts.ts";
 import { CPUModels } from "./cpu-models.tsx";
 import { DedicatedCores } from "./host-cores.tsx";
 import { BGPSessions } from "./host-edge.tsx";
@@ -74,6 +75,34 @@ function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
   );
 }
 
+/** Something whose only current copy is on one host. `saved` is the time of the copy that it would return to. */
+interface OnlyCopy { readonly kind: string; readonly id: string; readonly name?: string; readonly saved?: string }
+
+/** The dialog lists this many items, the lost ones first. */
+const listed = 50;
+
+function HostData({ h, close }: { h: Host; close: () => void }): VNode {
+  const [detail, wrong] = useAsked<{ readonly Only?: readonly OnlyCopy[] }>(`hosts/${h.ID}`);
+  const all = detail?.Only ?? [], lost = all.filter((i) => i.saved === undefined);
+  return (
+    <Dialog label={dataWords.title(h.Name)} onClose={close}>
+      <div class="again findings">
+        <h2>{dataWords.title(h.Name)}</h2><Wrong of={wrong} />
+        {wrong === null && <p role="status">{detail === null ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
+        {[...lost, ...all.filter((i) => i.saved !== undefined)].slice(0, listed).map((i) => (
+          <div key={i.id} class="event">
+            <Mark is={i.saved === undefined ? "failed" : "warn"} />
+            <div><p><b>{i.name ?? i.id}</b>: {i.saved === undefined ? dataWords.lost(i.kind) : dataWords.returns(i.kind, since(new Date(i.saved)))}</p></div>
+          </div>
+        ))}
+        {all.length > listed && <p class="why">{dataWords.more(all.length - listed)}</p>}
+        {all.length > 0 && <><p>{h.Up ? dataWords.retire : dataWords.remove}</p><Command text={`mica host ${h.Up ? "retire" : "remove --lost"} ${quoted(h.Name)}`} /></>}
+        <button class="btn" onClick={close}>{words.close}</button>
+      </div>
+    </Dialog>
+  );
+}
+
 const Amount = ({ used, of, kind = "" }: { used: number; of: number; kind?: string }): VNode => (
   <td class={kind}>{of > 0 && <span class="row amount"><Meter share={used / of} /><span class="num">{count(Math.max(0, Math.round((of - used) / 1024)))}</span><span class="faint">GiB {w.free}</span></span>}</td>
 );
@@ -96,6 +125,7 @@ function Scheduling({ h, busy, run }: { h: Host; busy: boolean; run: (f: () => P
 function Line({ h }: { h: Host }): VNode {
   const [busy, wrong, run] = useWork();
   const [checking, check] = useState(false);
+  const [showsData, showData] = useState(false);
   const stopped = drainedFrom(h).length;
   return (
     <tr>
@@ -117,7 +147,8 @@ function Line({ h }: { h: Host }): VNode {
       <td class="num p2"><a class="link" href={fleetLink({ host: h.ID })} aria-label={hostWords.instancesOn(h.Guests, h.Name)}>{h.Guests}</a></td>
       <td class="p2 quiet">{h.Zone}{h.Rack !== "" && `, ${h.Rack}`}</td>
       <td class="p4 quiet">{h.Program}</td>
-      <td class="num">{checking && <Doctor h={h} close={() => check(false)} />}<span class="row">
+      <td class="num">{checking && <Doctor h={h} close={() => check(false)} />}{showsData && <HostData h={h} close={() => showData(false)} />}<span class="row">
+        <button class="btn small p3" onClick={() => showData(true)}>{dataWords.open}</button>
         <button class="btn small p2" disabled={!h.Up} onClick={() => check(true)}>{w.check}</button>
         <Scheduling h={h} busy={busy} run={run} />
       </span></td>

@@ -17,6 +17,18 @@ export const hostWords = {
     "A host reports none if it is simulated, runs an older version of Mica, or has --guest-metrics=false.",
 };
 
+export const dataWords = {
+  open: "Data",
+  title: (host: string) => `Data on ${host}`,
+  sum: (host: string, lost: number, older: number) =>
+    lost + older === 0 ? `${host} has no data that only it has.` : `Without ${host}, ${plural(lost, "item")} would be lost, and ${count(older)} would return to an earlier copy.`,
+  lost: (kind: string) => `this ${kind} has no other copy.`,
+  returns: (kind: string, age: string) => `the latest other copy of this ${kind} is ${age} old.`,
+  more: (n: number) => `And ${count(n)} more.`,
+  retire: "To move all of it to other hosts, run this on a server:",
+  remove: "If the host will not return, run this on a server:",
+};
+
 export const coreWords = {
   title: "Dedicated cores",
   node: "NUMA node",
