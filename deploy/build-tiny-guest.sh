@@ -78,6 +78,9 @@ for m in virtio_pci virtio_blk virtio_scsi virtio_net virtio_rng virtio_balloon 
     add_module "$m"
 done
 mv order root/modules/order
+: > order
+for m in efivarfs tpm_crb tpm_tis; do add_module "$m"; done
+mv order root/modules/firmware # init does not load these; a test that needs them does
 (cd root && find . | cpio -o -H newc -R 0:0 --quiet) > initrd
 
 # The disk is put together as a file, without a loop device or a mount: a kernel may refuse writes to a mounted device.

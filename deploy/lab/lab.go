@@ -403,6 +403,29 @@ func (l *Lab) init(name string) int {
 	return pid
 }
 
+// Path returns how this machine reaches a file as a running node sees it.
+func (l *Lab) Path(node, path string) string {
+	return fmt.Sprintf("/proc/%d/root%s", l.init(node), path)
+}
+
+// Wipe turns a node off, and erases its disks and its token. Its logs stay.
+func (l *Lab) Wipe(ctx context.Context, name string) error {
+	n, err := l.node(name)
+	if err == nil {
+		err = l.PowerOff(ctx, name)
+	}
+	if err != nil {
+		return err
+	}
+	files, err := os.ReadDir(l.dir(name))
+	for _, f := range files {
+		if f.Name() != "log" {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(l.dir(name), f.Name())))
+		}
+	}
+	return errors.Join(err, os.RemoveAll(tokenFile(l.Dir, n)), os.Mkdir(filepath.Join(l.dir(name), "units"), 0o711))
+}
+
 // Command returns a command that runs inside a node, as its root.
 func (l *Lab) Command(ctx context.Context, node string, argv ...string) (*exec.Cmd, error) {
 	if node != Switch {

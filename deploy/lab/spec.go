@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/netip"
@@ -26,6 +27,10 @@ type Spec struct {
 	Flags   []string      // further flags of every server
 	// NodeFlags are further flags of one node's server or agent, from when it is powered on.
 	NodeFlags map[string][]string `json:",omitempty"`
+	// HostDiskMiB is like DiskMiB, for each host.
+	HostDiskMiB int `json:",omitempty"`
+	// Addresses replace the usual addresses of nodes, from when they are powered on.
+	Addresses map[string]netip.Addr `json:",omitempty"`
 }
 
 // Node is one machine of a lab.
@@ -121,7 +126,10 @@ func (s Spec) Nodes() []Node {
 		out = append(out, Node{Name: "s" + strconv.Itoa(i), Server: true, Address: s.addr(serverIndex + i), DiskMiB: s.DiskMiB})
 	}
 	for i := 1; i <= s.Hosts; i++ {
-		out = append(out, Node{Name: "h" + strconv.Itoa(i), Host: true, Address: s.addr(hostIndex + i)})
+		out = append(out, Node{Name: "h" + strconv.Itoa(i), Host: true, Address: s.addr(hostIndex + i), DiskMiB: s.HostDiskMiB})
+	}
+	for i, n := range out {
+		out[i].Address = cmp.Or(s.Addresses[n.Name], n.Address)
 	}
 	return out
 }

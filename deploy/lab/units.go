@@ -59,8 +59,8 @@ func (s Spec) server(n Node, dir string) Unit {
 // agent is a host's agent, and its guardian if guests can be started elsewhere.
 func (s Spec) agent(n Node, dir string) []Unit {
 	u := Unit{Name: "agent", Wait: tokenFile(dir, n), Argv: []string{s.Binary, "agent", "--data-dir", filepath.Join(dir, n.Name, "data")}}
-	for i := 1; i <= s.Servers; i++ { // any of them: the first may be down
-		u.Argv = append(u.Argv, "--join", "https://"+at(s.addr(serverIndex+i), portCluster))
+	for _, server := range s.Nodes()[:s.Servers] { // any of them: the first may be down
+		u.Argv = append(u.Argv, "--join", "https://"+at(server.Address, portCluster))
 	}
 	u.Argv = append(u.Argv, "--token", "@"+u.Wait)
 	if s.Accel != "" {

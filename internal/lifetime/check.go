@@ -21,6 +21,7 @@ func (o *Owner) check() {
 		}
 	}
 	o.checkSnapshots(l)
+	o.checkObjects()
 
 	if message, times := o.w.MostRepeated(); times > retriesAMinute {
 		o.fail(Settles, "%q was logged %d times in one minute", message, times)
@@ -65,7 +66,7 @@ func (o *Owner) learnVolumes(i *instance, have listedInstance) {
 func (o *Owner) compare(i *instance) string {
 	for _, device := range slices.Sorted(maps.Keys(i.disks)) {
 		d := i.disks[device]
-		content, size, err := o.w.Read(i.id, d.volume)
+		content, size, err := o.w.Read(i.id, d.volume, device == rootDevice)
 		switch {
 		case err != nil:
 			o.fail(Usable, "%s cannot read %s: %v", i.name, device, err)

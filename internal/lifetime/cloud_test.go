@@ -13,7 +13,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/services/ec2"
+	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/boot"
@@ -34,16 +36,18 @@ type cloud struct {
 	net *simnet.Network
 	log *logBook
 
-	server *server
-	hosts  map[string]*host
-	joined int // hosts so far
+	server   *server
+	objects  *objectstest.Outside
+	hosts    map[string]*host
+	joined   int       // hosts so far
+	restored time.Time // when the server was last wiped
 
 	imageFile []byte
 	images    map[bool]string // by whether they have UEFI
 }
 
-func newCloud(t testing.TB, seed uint64, hosts int) *cloud {
-	c := &cloud{t: t, dir: t.TempDir(), net: simnet.New(seed), log: newLogBook(), hosts: map[string]*host{}, images: map[bool]string{}}
+func newCloud(t testing.TB, objects *objectstest.Outside, seed uint64, hosts int) *cloud {
+	c := &cloud{t: t, objects: objects, dir: t.TempDir(), net: simnet.New(seed), log: newLogBook(), hosts: map[string]*host{}, images: map[bool]string{}}
 	c.mount(c.dir)
 	c.must(simqemu.InstallFirmware(c.firmware()))
 	c.must(os.Mkdir(c.BackupPlace(), 0o700))
@@ -51,7 +55,7 @@ func newCloud(t testing.TB, seed uint64, hosts int) *cloud {
 	c.imageFile, err = simqemu.Image(1<<30, simqemu.Sectors{0: bootSector})
 	c.must(err)
 
-	c.server = &server{c: c}
+	c.server = &server{c: c, disk: new(simdisk.Disk)}
 	c.server.start()
 	c.registerImages()
 	for n := range hosts {
@@ -213,13 +217,13 @@ func (c *cloud) Write(instance, volume string, slot int, text string) error {
 }
 
 // Read implements Guests.
-func (c *cloud) Read(instance, volume string) (content Content, sizeGiB int, err error) {
+func (c *cloud) Read(instance, volume string, isRoot bool) (content Content, sizeGiB int, err error) {
 	m, err := c.guestOn(instance)
 	if err != nil {
 		return content, 0, err
 	}
 	all, size, err := m.Read(context.Background(), instance, boot.Serial(volume))
-	if i := store.Instances.Get(c.server.process().node.Stale(), instance); err == nil && i.RootVolume == volume && all[0] != bootSector {
+	if err == nil && isRoot && all[0] != bootSector {
 		err = fmt.Errorf("the root volume has no boot sector")
 	}
 	for slot := range content {

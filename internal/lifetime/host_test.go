@@ -8,6 +8,8 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -50,8 +52,7 @@ func (h *host) machine() *simqemu.Machine {
 func (c *cloud) Install(name string, sameID bool) {
 	h := c.hosts[name]
 	if !sameID {
-		c.joined++
-		h.id = fmt.Sprintf("host-%017x", c.joined)
+		h.takeNewID()
 	}
 	c.log.note("%s is installed as %s", name, h.id)
 	c.mount(h.dir())
@@ -67,10 +68,45 @@ func (c *cloud) Wipe(name string) {
 
 // Readdress implements Machines. The daemon restarts the agent when it notices another address.
 func (c *cloud) Readdress(name string) {
+	if h := c.hosts[name]; h != nil {
+		h.stopAgent()
+		h.addresses++
+		h.startAgent()
+		return
+	}
+
+	c.server.stop()
+	for _, h := range c.hosts {
+		h.stopAgent()
+	}
+	c.server.addresses++
+	c.server.start()
+	for _, h := range c.hosts {
+		h.startAgent()
+	}
+}
+
+// Rejoin implements Machines.
+func (c *cloud) Rejoin(name string) {
 	h := c.hosts[name]
-	h.stopAgent()
-	h.addresses++
-	h.startAgent()
+	h.takeNewID()
+	c.must(agent.Follow(h.dir()))
+	h.powerOn()
+}
+
+func (h *host) takeNewID() {
+	h.c.joined++
+	h.id = fmt.Sprintf("host-%017x", h.c.joined)
+}
+
+// HasSetAside implements Machines.
+func (c *cloud) HasSetAside(volume string) bool {
+	found, err := filepath.Glob(filepath.Join(c.dir, "*", "volumes", volume+".qcow2.before-restore-*"))
+	c.must(err)
+	return slices.ContainsFunc(found, func(name string) bool { // one of an earlier restore does not count
+		at, err := time.Parse("20060102T150405Z", name[strings.LastIndex(name, "-")+1:])
+		return err == nil && at.After(c.restored)
+	})
 }
 
 // fill shrinks the disk to what is in use. Deleting a file makes room again.
@@ -152,7 +188,7 @@ func (h *host) stopAgent() {
 }
 
 func (h *host) dial(string) (*grpc.ClientConn, error) {
-	return grpc.NewClient("passthrough:///"+Server+":agents",
+	return grpc.NewClient("passthrough:///"+h.c.server.address(),
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return h.c.net.Dial(ctx, h.name, address) }),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}))

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/internal/testkit"
 )
 
@@ -21,8 +22,10 @@ type outcome struct {
 }
 
 func simulate(t *testing.T, seed uint64, hosts int, play func(*Owner) error) (out outcome) {
+	objects := objectstest.NewOutside(t)
+	defer objects.Local.Close()
 	synctest.Test(t, func(t *testing.T) {
-		c := newCloud(t, seed, hosts)
+		c := newCloud(t, objects, seed, hosts)
 		o := NewOwner(t.Context(), c, hosts, c.log.note)
 		out.err = play(o)
 		c.close()
@@ -46,23 +49,23 @@ func TestScripts(t *testing.T) {
 		t.Fatalf("%d scripts: %v", len(files), err)
 	}
 	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		script, err := Parse(string(text))
+		if err != nil {
+			t.Fatalf("%s: %v", file, err)
+		}
+		if script.NeedsACluster() { // only package labtest can play it
+			continue
+		}
+
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			t.Parallel()
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			script, err := Parse(string(text))
-			if err != nil {
-				t.Fatal(err)
-			}
-
 			const hosts = 2
-			out := simulate(t, 1, hosts, func(o *Owner) error { return o.Play(script) })
-			if out.err != nil {
+			if out := simulate(t, 1, hosts, func(o *Owner) error { return o.PlayWhole(script) }); out.err != nil {
 				out.report(t, hosts)
-			} else if !strings.HasPrefix(out.played.String(), script.String()) {
-				t.Errorf("a step was skipped. These were played:\n%s", out.played)
 			}
 		})
 	}

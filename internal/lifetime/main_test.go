@@ -9,6 +9,8 @@ import (
 	"runtime/debug"
 	"syscall"
 	"testing"
+
+	"github.com/micacloud/mica/controlplane/objects/objectstest"
 )
 
 // ownMounts is set in a test process that has its own mount namespace.
@@ -17,6 +19,7 @@ const ownMounts = "MICA_LIFETIME_MOUNTS"
 // TestMain runs the tests again in a mount namespace. Each simulated host's disk is a tmpfs, which can really be full, and
 // which the kernel removes however the tests end.
 func TestMain(m *testing.M) {
+	objectstest.Main()
 	if os.Geteuid() != 0 || os.Getenv(ownMounts) != "" {
 		debug.SetGCPercent(400)
 		os.Exit(m.Run())

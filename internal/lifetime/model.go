@@ -13,6 +13,11 @@ type expected struct {
 	snapshots  map[string]*snapshot // by name
 	backupsOn  bool
 	lastBackup string // the newest complete one
+
+	objects     map[string]object // by key; nil without a bucket
+	bucketSince time.Time
+	// hostReplaced is when a new host last took the name of an old one.
+	hostReplaced time.Time
 }
 
 // The devices of an instance's disks.
@@ -29,6 +34,7 @@ const (
 type instance struct {
 	name, id string
 	state    string
+	launched time.Time
 	uefi     bool
 	// hibernates says that it was launched with hibernation, and so with an encrypted root volume.
 	hibernates bool
@@ -66,6 +72,9 @@ func newDisk(from data, sizeGiB int) *disk {
 
 func (d *disk) now() data { return d.history[len(d.history)-1].data }
 
+// isBlank reports whether nothing was ever written to the disk.
+func (d *disk) isBlank() bool { return len(d.history) == 1 && d.now() == data{} }
+
 func (d *disk) set(to data) { d.history = append(d.history, version{to, time.Now()}) }
 
 // at returns what the disk held at a time.
@@ -102,6 +111,7 @@ func (i *instance) moment(id string) moment {
 // snapshot is an instance snapshot or an image.
 type snapshot struct {
 	moment
+	made    time.Time
 	of      *instance
 	isImage bool // `aws ec2 create-image` made it, and not `mica snapshot`
 }

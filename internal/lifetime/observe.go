@@ -29,6 +29,7 @@ type listedInstance struct {
 type listedVolume struct {
 	ID         string `xml:"volumeId"`
 	State      string `xml:"status"`
+	Encrypted  bool   `xml:"encrypted"`
 	Attachment string `xml:"attachmentSet>item>status"`
 }
 
@@ -44,7 +45,30 @@ type listedImage struct {
 	Snapshots []string `xml:"blockDeviceMapping>item>ebs>snapshotId"`
 }
 
-func (o *Owner) list() (l listed, err error) {
+// answers remembers what the API has said at one version of the world. Decoding it again takes a third of a simulation's time.
+type answers struct {
+	version string
+	by      map[string]any
+}
+
+// remembered returns the answer to a question, and asks only if the world has changed.
+func remembered[T any](o *Owner, question string, ask func() (T, error)) (T, error) {
+	if version := o.w.Version(); version == "" || version != o.answers.version {
+		o.answers = answers{version, map[string]any{}}
+	}
+	if known, ok := o.answers.by[question]; ok {
+		return known.(T), nil
+	}
+	answer, err := ask()
+	if err == nil {
+		o.answers.by[question] = answer
+	}
+	return answer, err
+}
+
+func (o *Owner) list() (listed, error) { return remembered(o, "list", o.describeAll) }
+
+func (o *Owner) describeAll() (l listed, err error) {
 	var out struct {
 		Instances []listedInstance `xml:"reservationSet>item>instancesSet>item"`
 		Volumes   []listedVolume   `xml:"volumeSet>item"`
@@ -77,14 +101,19 @@ func (o *Owner) look() listed {
 }
 
 // explain returns what `mica explain instance` shows.
-func (o *Owner) explain(i *instance) (out adminapi.Explanation) {
-	o.must(o.w.Admin(o.ctx, "GET /v1/instances/"+i.id, nil, &out))
-	return out
+func (o *Owner) explain(i *instance) adminapi.Explanation {
+	return get[adminapi.Explanation](o, "GET /v1/instances/"+i.id)
 }
 
-func (o *Owner) hostList() (all []adminapi.HostView) {
-	o.must(o.w.Admin(o.ctx, "GET /v1/hosts", nil, &all))
-	return all
+func (o *Owner) hostList() []adminapi.HostView { return get[[]adminapi.HostView](o, "GET /v1/hosts") }
+
+func get[T any](o *Owner, route string) T {
+	answer, err := remembered(o, route, func() (out T, err error) {
+		err = o.w.Admin(o.ctx, route, nil, &out)
+		return out, err
+	})
+	o.must(err)
+	return answer
 }
 
 // hostOf returns the name of the host that has an instance's root volume, or "".

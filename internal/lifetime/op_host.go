@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
@@ -134,6 +135,7 @@ func (o *Owner) retire(args []string) func() {
 func (o *Owner) replace(h string) {
 	o.w.Install(h, false)
 	o.awaitHost(h, "ready", o.isReady)
+	o.hostReplaced = time.Now()
 }
 
 func (o *Owner) isReady(d adminapi.HostDetail) bool {
@@ -297,15 +299,18 @@ func (o *Owner) readdress(args []string) func() {
 	}
 }
 
-// powerCut turns all machines off, and on again.
-func (o *Owner) powerCut([]string) func() {
+// powerCut turns all machines off, and on again. With "late", the server stays off until the guests that need none run.
+func (o *Owner) powerCut(args []string) func() {
 	return func() {
-		var powerOn []func()
-		for _, machine := range append([]string{Server}, o.hosts...) {
-			powerOn = append(powerOn, o.w.Begin(Power, machine))
+		local := slices.DeleteFunc(sorted(o.instances), func(i *instance) bool { return len(args) == 0 || !o.needsNoServer(i) })
+		serverOn := sync.OnceFunc(o.w.Begin(Power, Server))
+		o.heal = serverOn
+		var hostsOn []func()
+		for _, h := range o.hosts {
+			hostsOn = append(hostsOn, o.w.Begin(Power, h))
 		}
 		time.Sleep(shortOutage)
-		for _, on := range slices.Backward(powerOn) {
+		for _, on := range hostsOn {
 			on()
 		}
 		for _, i := range o.instances {
@@ -313,6 +318,25 @@ func (o *Owner) powerCut([]string) func() {
 				i.memory = ""
 			}
 		}
+
+		for _, i := range local {
+			o.await(func() string {
+				if _, err := o.w.Firmware(i.id); err != nil {
+					return i.name + " does not run without a server"
+				}
+				return ""
+			})
+			if difference := o.compare(i); difference != "" { // it also notes the boot, which must outlast the server's return
+				o.fail(KeepsData, "%s", difference)
+			}
+		}
+		serverOn()
 		time.Sleep(15 * time.Second)
 	}
+}
+
+// needsNoServer reports whether a host can start a running instance's guest by itself.
+func (o *Owner) needsNoServer(i *instance) bool {
+	volumes := o.look().volumes
+	return i.state == running && !slices.ContainsFunc(sorted(i.disks), func(d *disk) bool { return volumes[d.volume].Encrypted })
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"time"
 )
 
 // instanceIn returns an instance that is in one of some states, or in any state. Otherwise it skips the step.
@@ -50,7 +51,7 @@ func (o *Owner) run(i *instance, image string, params ...string) {
 
 // adopt adds a new instance to the model, unless a fault has made its launch fail.
 func (o *Owner) adopt(i *instance, id string) {
-	i.id, i.state = id, running
+	i.id, i.state, i.launched = id, running, time.Now()
 	o.awaitState(i)
 	o.settle()
 	if have := o.look().instances[id]; have.State == "terminated" {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 )
 
 func (o *Owner) snapshotNamed(name string) *snapshot {
@@ -46,7 +47,7 @@ func (o *Owner) awaitImage(name string, s *snapshot) {
 		return ""
 	})
 	if state == "available" {
-		o.snapshots[name] = s
+		o.snapshots[name], s.made = s, time.Now()
 	} else {
 		o.worked(fmt.Errorf("the snapshot %s is %s", name, state))
 	}
@@ -109,6 +110,15 @@ func (o *Owner) snapshotOfLiving(name string) (*snapshot, *instance) {
 func (o *Owner) rollback(args []string) func() {
 	s, i := o.snapshotOfLiving(args[0])
 	return func() {
+		if w, ok := o.w.(Upgradable); ok {
+			if done, err := w.RollBackAsBefore(i.id, s.id); done {
+				o.must(err)
+				i.memory = ""
+				o.returnTo(i, s.moment)
+				return
+			}
+		}
+
 		unread := false
 		err := o.patiently(func(ctx context.Context) error {
 			plan, err := o.client().PlanRollback(ctx, i.id, s.id)
@@ -172,9 +182,9 @@ func (o *Owner) returnTo(i *instance, m moment) {
 	}
 }
 
-// succeed makes a new disk stand for an old one in the moments of an instance.
+// succeed makes a new disk stand for an old one in the snapshots of an instance. The backups stay with the old disk.
 func (o *Owner) succeed(i *instance, old, next *disk) {
-	moments := slices.Clone(i.backups)
+	var moments []moment
 	for _, s := range o.snapshots {
 		if s.of == i {
 			moments = append(moments, s.moment)

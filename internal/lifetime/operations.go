@@ -56,7 +56,15 @@ func init() { // the functions refer to the table
 		"lose":      {args: "HOST", weight: 2, calm: true, do: (*Owner).lose},
 		"reinstall": {args: "HOST", weight: 2, calm: true, do: (*Owner).reinstall},
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
-		"power-cut": {weight: 1, calm: true, do: (*Owner).powerCut},
+		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},
+
+		"put-object":       {weight: 4, do: (*Owner).putObject},
+		"lose-server":      {weight: 3, calm: true, do: (*Owner).loseServer},
+		"lose-machine":     {args: "HOST", weight: 1, calm: true, do: (*Owner).loseMachine},
+		"restore-cloud":    {weight: 1, calm: true, do: (*Owner).restoreCloud},
+		"readdress-server": {weight: 1, calm: true, do: (*Owner).readdressServer},
+		"upgrade":          {calm: true, do: (*Owner).upgrade},
+		"remove-server":    {weight: 2, calm: true, do: (*Owner).removeServer},
 	}
 }
 

@@ -42,11 +42,14 @@ type Owner struct {
 	logf  func(format string, args ...any)
 	expected
 
+	// Patience is how long anything may take to settle. At first it is longer than Mica's longest deadline.
+	Patience time.Duration
 	// Played has the steps that were not skipped.
 	Played Script
 
-	step   Step
-	writes int
+	answers answers
+	step    Step
+	writes  int
 	// disturbed says that a fault struck during this step, so that its operation may fail and guests may restart.
 	disturbed bool
 	// heal ends the step's fault. It may be called more than once.
@@ -55,7 +58,7 @@ type Owner struct {
 
 // NewOwner returns the owner of an empty cloud with some hosts.
 func NewOwner(ctx context.Context, w World, hosts int, logf func(format string, args ...any)) *Owner {
-	o := &Owner{w: w, ctx: ctx, logf: logf, heal: func() {}}
+	o := &Owner{w: w, ctx: ctx, logf: logf, Patience: 40 * time.Minute, heal: func() {}}
 	o.expected = expected{instances: map[string]*instance{}, detached: map[string]*disk{}, snapshots: map[string]*snapshot{}}
 	for n := range hosts {
 		o.hosts = append(o.hosts, fmt.Sprint("h", n+1))
@@ -71,6 +74,15 @@ func (o *Owner) Play(script Script) error {
 		}
 	}
 	return o.Audit()
+}
+
+// PlayWhole is Play, and also fails if a step does not apply.
+func (o *Owner) PlayWhole(script Script) error {
+	err := o.Play(script)
+	if err == nil && !strings.HasPrefix(o.Played.String(), script.String()) {
+		err = errors.New("a step was skipped")
+	}
+	return err
 }
 
 // errSkip ends a step that does not apply, for example because its instance does not exist.
@@ -216,8 +228,8 @@ func (o *Owner) await(done func() (waitingFor string)) {
 		if what == "" {
 			return
 		}
-		if time.Since(began) > patience {
-			o.fail(Settles, "%s after %v", what, patience)
+		if time.Since(began) > o.Patience {
+			o.fail(Settles, "%s after %v", what, o.Patience)
 		}
 		time.Sleep(pause)
 	}
@@ -225,11 +237,11 @@ func (o *Owner) await(done func() (waitingFor string)) {
 
 // patiently limits the time of a call that waits for Mica.
 func (o *Owner) patiently(call func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(o.ctx, patience)
+	ctx, cancel := context.WithTimeout(o.ctx, o.Patience)
 	defer cancel()
 	err := call(ctx)
 	if err != nil && ctx.Err() != nil {
-		o.fail(Settles, "the command did not end within %v", patience)
+		o.fail(Settles, "the command did not end within %v", o.Patience)
 	}
 	return err
 }

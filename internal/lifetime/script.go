@@ -48,6 +48,11 @@ func (s Script) String() string {
 	return b.String()
 }
 
+// NeedsACluster reports whether a script works only with several servers.
+func (s Script) NeedsACluster() bool {
+	return slices.ContainsFunc(s, func(step Step) bool { return step.Op == "remove-server" })
+}
+
 // Parse reads a script. Everything after a # is a comment.
 func Parse(text string) (script Script, err error) {
 	for n, line := range strings.Split(text, "\n") {

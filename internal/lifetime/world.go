@@ -22,6 +22,10 @@ type API interface {
 	Jobs(ctx context.Context, action string, in map[string]any, out any) error
 	// Admin calls a route of the operator's API, such as "GET /v1/hosts". In and out are JSON, and may be nil.
 	Admin(ctx context.Context, route string, in, out any) error
+	// S3 sends a request for a bucket or an object.
+	S3(ctx context.Context, method, path, body string) (status int, answer string, err error)
+	// Version changes whenever the answers of the API may have changed. It is empty if the world cannot tell.
+	Version() string
 	// Image returns an image that boots, with or without UEFI and a TPM. Its slots are empty.
 	Image(uefi bool) string
 }
@@ -36,8 +40,8 @@ type Content [Slots]string
 type Guests interface {
 	// Write writes a slot of a volume, and flushes it.
 	Write(instance, volume string, slot int, text string) error
-	// Read returns a volume's content and size.
-	Read(instance, volume string) (c Content, sizeGiB int, err error)
+	// Read returns a volume's content and size. It fails if a root volume lacks its image.
+	Read(instance, volume string, isRoot bool) (c Content, sizeGiB int, err error)
 	// SetVariable sets a UEFI variable.
 	SetVariable(instance, value string) error
 	// Firmware returns what a guest has besides its disks.
@@ -59,14 +63,38 @@ type Machines interface {
 	Wipe(host string)
 	// Install starts a wiped host. It joins with its old ID, or as a new host.
 	Install(host string, sameID bool)
-	// Readdress gives a running host another address.
-	Readdress(host string)
+	// Readdress gives a running host, or the server, another address.
+	Readdress(machine string)
+	// RestoreServer erases the only server, and runs `mica backup restore` on it. It returns when the restored state was saved.
+	RestoreServer(key string, keepHosts bool) (saved time.Time)
+	// Rejoin ends a host's guests, and joins it to a restored cloud as a new host. It keeps its disks.
+	Rejoin(host string)
+	// HasSetAside reports whether a host has renamed an old file of a volume.
+	HasSetAside(volume string) bool
 	// BackupPlace returns a directory that all hosts have, and that survives them.
 	BackupPlace() string
 	// Stores reports whether any repository that still exists has a snapshot.
 	Stores(snapshot string) bool
 	// MostRepeated returns the warning that any machine has logged most often in one minute since the last call.
 	MostRepeated() (message string, times int)
+}
+
+// Cluster is a World with three servers. A fault of the machine "server" strikes all of them.
+type Cluster interface {
+	// Servers returns the servers' IDs.
+	Servers() []string
+	// WipeServer turns a server off and erases its disks, unless that was done already.
+	WipeServer(id string)
+	// JoinServer starts the wiped server as a new one, and waits until it votes.
+	JoinServer()
+}
+
+// Upgradable is a World that begins with an earlier release.
+type Upgradable interface {
+	// RollBackAsBefore runs that release's `mica rollback`, and reports false once the world is upgraded.
+	RollBackAsBefore(instance, snapshot string) (done bool, err error)
+	// Upgrade replaces the program on all machines, and finishes the upgrade.
+	Upgrade()
 }
 
 // Fault is a failure that ends.
@@ -83,6 +111,3 @@ const (
 
 // Server is the name of the server's machine.
 const Server = "server"
-
-// patience is how long anything may take to settle. It is longer than Mica's longest deadline.
-const patience = 40 * time.Minute

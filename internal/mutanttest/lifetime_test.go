@@ -15,6 +15,10 @@ var lifetimeMutants = []mutant{
 		"if b, ok := files[name]; ok {", "if b, ok := files[name]; ok && name != FileTPM {"},
 	{"a rollback does not read its snapshot first", "controlplane/services/jobs/rollback.go",
 		"var waiting error\n\tfor _, w := range p.Swaps {", "var waiting error\n\tfor _, w := range p.Swaps[:0] {"},
+	{"the restore of a server returns surviving hosts to the backup", "controlplane/backup/restore_plan.go",
+		"	found, states, err := s.States(ctx)\n", "	s.KeepHosts = false\n	found, states, err := s.States(ctx)\n"},
+	{"a host that joins a restored cloud late keeps its old files", "hostagent/agent/inventory.go",
+		"for _, id := range volumes {", "for _, id := range volumes[:0] {"},
 }
 
 func TestMutantsOfStoredData(t *testing.T) {
