@@ -192,7 +192,8 @@ func clusterRemoveCommand() *cobra.Command {
 		Use: "remove SERVER|HOST", Short: "Permanently remove a server or a host from the cluster", Args: cobra.ExactArgs(1),
 		Long: "Remove a server or a host from the cluster. Its certificate is rejected immediately, including on open\n" +
 			"connections, and a server loses its vote. A server that is needed for the quorum is removed only with --force.\n" +
-			"A server that has the only copy of S3 buckets is removed only with --lost.\n" +
+			"A server that has the only copy of S3 buckets or images is removed only with --lost. They then return to their\n" +
+			"last backup, or are lost.\n" +
 			"To rejoin, the machine needs an empty data directory and a new token.\n\n" +
 			"Instances on a removed host keep running, so stop or migrate them first. A removed server still has the CA key\n" +
 			"on its disk. Run `mica cluster authority replace` to invalidate that key.",
@@ -230,7 +231,7 @@ func clusterRemoveCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&force, "force", false, "remove the server even if the cluster loses its quorum")
-	c.Flags().BoolVar(&lost, "lost", false, "remove the server even if it has the only copy of S3 buckets")
+	c.Flags().BoolVar(&lost, "lost", false, "remove the server even if it has the only copy of S3 buckets or images")
 	c.Flags().BoolVar(&dryRun, "dry-run", false, "only show what would be lost")
 	return c
 }

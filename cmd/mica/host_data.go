@@ -211,7 +211,7 @@ func volumeCommand() *cobra.Command {
 		if err := c.do(cmd.Context(), http.MethodPost, volumeMovePath(args[0])+"?to="+url.QueryEscape(to), nil, &place); err != nil {
 			return err
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "moving %s to %s\n", place.Volume, place.Host)
+		fmt.Fprintf(cmd.OutOrStdout(), "moving %s to %s\n", place.Volume, cmp.Or(place.HostName, place.Host))
 		if !wait {
 			return nil
 		}
@@ -243,10 +243,11 @@ func (c *adminClient) followVolumes(cmd *cobra.Command, host string, volumes ...
 		if err != nil {
 			return err
 		}
+		name := cmp.Or(place.HostName, place.Host)
 		if place.Host != host {
-			return fmt.Errorf("%s stays on %s: %s", id, place.Host, cmp.Or(place.Problem, "the move was given up"))
+			return fmt.Errorf("%s stays on %s: %s", id, name, cmp.Or(place.Problem, "the move was given up"))
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%s is on %s\n", id, host)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s is on %s\n", id, name)
 	}
 	return nil
 }

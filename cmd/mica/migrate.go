@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"time"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -59,43 +59,31 @@ func migrateCommand() *cobra.Command {
 	return c
 }
 
-// followMove shows the steps of a migration until it is over.
+// followMove prints the steps of a migration until the guest runs on its new host.
 func (c *adminClient) followMove(cmd *cobra.Command, m adminapi.Migration) error {
 	shown := map[string]bool{}
-	for {
+	return poll(cmd.Context(), func() (bool, error) {
 		boots, err := c.boots(cmd.Context(), m.Instance)
 		if err != nil {
-			return err
+			return false, err
 		}
-		over, running := true, false
-		for _, b := range boots {
-			if b.Epoch != m.Epoch {
-				continue
-			}
-			over = false
-			for _, s := range b.Steps {
-				if !shown[s.Name] {
-					shown[s.Name] = true
-					fmt.Fprintf(cmd.OutOrStdout(), "  %+8.3fs  %-18s %s\n", s.At.Sub(b.Created).Seconds(), s.Name, s.Detail)
-				}
-				running = running || s.Name == "resumed"
-			}
-			if b.Phase >= model.PhaseEnded {
-				return errors.New(b.Reason.Message)
+		at := slices.IndexFunc(boots, func(b *model.Boot) bool { return b.Epoch == m.Epoch })
+		if at < 0 {
+			return false, fmt.Errorf("instance %s no longer has boot %d; see `mica explain instance %s`", m.Instance, m.Epoch, m.Instance)
+		}
+
+		b := boots[at]
+		for _, s := range b.Steps {
+			if !shown[s.Name] {
+				shown[s.Name] = true
+				fmt.Fprintf(cmd.OutOrStdout(), "  %+8.3fs  %-18s %s\n", s.At.Sub(b.Created).Seconds(), s.Name, s.Detail)
 			}
 		}
-		if over {
-			return fmt.Errorf("instance %s no longer has boot %d; see `mica explain instance %s`", m.Instance, m.Epoch, m.Instance)
+		if b.Phase >= model.PhaseEnded {
+			return false, errors.New(b.Reason.Message)
 		}
-		if running {
-			return nil
-		}
-		select {
-		case <-cmd.Context().Done():
-			return cmd.Context().Err()
-		case <-time.After(100 * time.Millisecond):
-		}
-	}
+		return shown["resumed"], nil
+	})
 }
 
 func (c *adminClient) boots(ctx context.Context, instance string) ([]*model.Boot, error) {

@@ -120,8 +120,9 @@ func (a *API) retirement(r *http.Request) (any, error) {
 
 // VolumePlace is where a volume's file is.
 type VolumePlace struct {
-	Volume string `json:"volume"`
-	Host   string `json:"host"`
+	Volume   string `json:"volume"`
+	Host     string `json:"host"`
+	HostName string `json:"host_name,omitempty"`
 	// From is the host that it is still being copied from, and Problem says why that does not advance.
 	From    string `json:"from,omitempty"`
 	Problem string `json:"problem,omitempty"`
@@ -143,7 +144,15 @@ func (a *API) volumePlace(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return VolumePlace{Volume: v.ID, Host: v.Host, From: v.From, Problem: v.Fault}, nil
+	return placeOf(view, v), nil
+}
+
+func placeOf(r store.Reader, v *model.Volume) VolumePlace {
+	out := VolumePlace{Volume: v.ID, Host: v.Host, From: v.From, Problem: v.Fault}
+	if h := store.Hosts.Get(r, v.Host); h != nil {
+		out.HostName = h.Name
+	}
+	return out
 }
 
 func (a *API) moveVolume(r *http.Request) (any, error) {
@@ -155,9 +164,9 @@ func (a *API) moveVolume(r *http.Request) (any, error) {
 		}
 		to, err := requestedHost(tx, r)
 		if err == nil {
-			to, err = lifecycle.MoveVolume(tx, v, to)
+			_, err = lifecycle.MoveVolume(tx, v, to)
 		}
-		out = VolumePlace{Volume: v.ID, Host: to, From: store.Volumes.Get(tx, v.ID).From}
+		out = placeOf(tx, store.Volumes.Get(tx, v.ID))
 		return err
 	})
 	return out, err

@@ -18,10 +18,6 @@ const (
 	// saveEvery is how often the state is saved between backups. A restored cloud takes these states as the sign that
 	// the original still runs.
 	saveEvery = time.Hour
-	// saveChangesAfter is the least time between two saves when resources with data change.
-	saveChangesAfter = 5 * time.Minute
-	// savingShare limits early saves to that fraction of the time.
-	savingShare = 20
 	// hourlyKept is how many of them the repository keeps.
 	hourlyKept = 10
 	// maxSealed is the largest state that fits into a command to a host.
@@ -54,73 +50,6 @@ func (s *Service) save(ctx context.Context, p *model.BackupPlan, name string) er
 		err = errors.New(damage)
 	}
 	return err
-}
-
-// saver saves the state between backups.
-type saver struct {
-	*Service
-	seen    *store.View   // at the last step
-	changed time.Time     // when a step last found that resources with data had changed
-	needed  time.Time     // the same, for changes without which a volume cannot be read
-	took    time.Duration // of the last save
-	// early is the last state that was saved because of such a change. The next one replaces it, unless it is due anyway.
-	early  string
-	hourly time.Time
-}
-
-// step saves the state every hour, also during a long backup, and again after a failure. It saves it earlier after changes
-// that a restore would otherwise miss.
-func (r *saver) step(ctx context.Context) error {
-	v := r.DB.Stale()
-	p := active(v)
-	if p != nil && r.seen != nil && holdsOtherData(*r.seen, v) {
-		if r.changed = time.Now(); !store.KMSKeys.Same(*r.seen, v) || loadsUnsavedSnapshot(v, p) {
-			r.needed = r.changed
-		}
-	}
-	if r.seen = &v; p == nil {
-		return nil
-	}
-	if r.early == "" {
-		r.hourly = p.Saved
-	}
-	due := p.Trouble != "" || time.Since(r.hourly) >= saveEvery && time.Since(p.Since) >= time.Minute
-	switch age := time.Since(p.Saved); {
-	case due:
-	case age < r.took*savingShare, !r.needed.After(p.Saved) && (!r.changed.After(p.Saved) || age < saveChangesAfter || p.Saved.IsZero()):
-		return nil
-	}
-
-	began := time.Now()
-	name, err := r.saveNow(ctx)
-	if err != nil {
-		return err
-	}
-	replaced := r.early
-	r.took, r.needed = time.Since(began), time.Time{}
-	if r.early = name; due {
-		r.early = ""
-	}
-	if replaced == "" {
-		return nil
-	}
-	return r.main(p).delete(ctx, &agentpb.RepositoryCall_Delete{States: []string{replaced}})
-}
-
-// holdsOtherData reports whether the resources that hold data, or the machines, may differ between two views.
-func holdsOtherData(a, b store.View) bool {
-	return !store.Instances.Same(a, b) || !store.Volumes.Same(a, b) || !store.Snapshots.Same(a, b) || !store.Buckets.Same(a, b) ||
-		!store.Memberships.Same(a, b) || !store.RemovedHosts.Same(a, b) || !store.KMSKeys.Same(a, b)
-}
-
-// loadsUnsavedSnapshot reports whether a new volume still needs its snapshot, which the saved state may not know.
-func loadsUnsavedSnapshot(v store.View, p *model.BackupPlan) bool {
-	for volume := range store.Volumes.List(v) {
-		if volume.Loading && volume.Created.After(p.Saved) {
-			return true
-		}
-	}
-	return false
 }
 
 // saveHourly saves a state that belongs to no backup, and records the outcome in the plan.

@@ -90,6 +90,29 @@ func onlyBuckets(r state, server string) (names []string) {
 	return names
 }
 
+// imagePatience covers the pause between two rounds in which a server fetches new images.
+const imagePatience = 20 * time.Second
+
+// awaitImageCopies waits for other servers to fetch a server's images, and returns one that they still lack, or "".
+func (c *Cluster) awaitImageCopies(ctx context.Context, server string, lost bool) (image string) {
+	ctx, cancel := context.WithTimeout(ctx, imagePatience)
+	defer cancel()
+	for n := c.node.Load(); !lost; {
+		changed := n.Changed()
+		only := copies.Without(n.Stale(), copies.Machine{Server: server})
+		at := slices.IndexFunc(only, func(i copies.Item) bool { return i.Kind == copies.Image })
+		if at < 0 {
+			break
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return only[at].ID
+		}
+	}
+	return ""
+}
+
 // giveUp has the leader replace the buckets and images that only a server has, from backups where there are any.
 func giveUp(tx *store.Tx, server string) error {
 	for _, item := range copies.Without(tx, copies.Machine{Server: server}) {

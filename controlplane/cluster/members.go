@@ -342,7 +342,7 @@ func (c *Cluster) Members() []Seen { return c.view(c.node.Load()) }
 // RemoveOptions override the checks of Remove.
 type RemoveOptions struct {
 	Force bool // the quorum needs the server
-	Lost  bool // the server has the only copy of buckets
+	Lost  bool // the server has the only copy of buckets or images
 }
 
 // Remove shuts a server or a host out: its certificate is refused from now on, and a server leaves Raft.
@@ -356,6 +356,10 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 	default:
 		return apierr.New("DependencyViolation", "%s stays: it has the only current copy of S3 buckets, such as %s. Move its directory of buckets "+
 			"to another server, or add --lost to give them up; --dry-run lists them", id, only[0])
+	}
+	if image := c.awaitImageCopies(ctx, id, allow.Lost); image != "" {
+		return apierr.New("DependencyViolation", "%s stays: no other server has fetched the image %s yet. Try again later, "+
+			"or add --lost to give it up", id, image)
 	}
 	if id == c.ID() {
 		if err := n.TransferLeadership(); err != nil {

@@ -235,23 +235,33 @@ func (o *Owner) removeServer([]string) func() {
 func (o *Owner) replaceServer(c Cluster, lost bool) {
 	var id string
 	var named cluster.Removal
-	for _, id = range c.Servers() {
-		named = cluster.Removal{}
-		if o.must(o.w.Admin(o.ctx, "GET /v1/members/"+id+"/removal", nil, &named)); len(named.Loss) > 0 {
-			break
+	o.await(func() string {
+		for _, id = range c.Servers() {
+			if named = get[cluster.Removal](o, "GET /v1/members/"+id+"/removal"); len(named.Loss) > 0 {
+				break
+			}
 		}
-	}
+		if hasBucket := len(named.Loss) == 1 && named.Loss[0].ID == bucket; o.objects != nil && hasBucket || o.objects == nil && len(named.Loss) == 0 {
+			return ""
+		}
+		return fmt.Sprintf("only %s has %+v", id, named.Loss) // the servers fetch images from each other
+	})
 	if lost {
 		c.WipeServer(id)
 	}
 
 	if o.objects != nil {
-		if err := o.admin("DELETE /v1/members/" + id + "?force=true"); err == nil || len(named.Loss) != 1 {
-			o.fail(NamesFirst, "the server with the objects was removed without --lost, or named %+v", named.Loss)
+		if err := o.admin("DELETE /v1/members/" + id + "?force=true"); err == nil {
+			o.fail(NamesFirst, "the server with the objects was removed without --lost")
 		}
 		o.objectsReturnTo(named.Loss[0].Saved)
 	}
-	o.must(o.admin("DELETE /v1/members/" + id + "?lost=true"))
+	o.await(func() string { // a leader first lets another server lead
+		if err := o.admin("DELETE /v1/members/" + id + "?lost=true"); err != nil {
+			return err.Error()
+		}
+		return ""
+	})
 	c.WipeServer(id)
 	c.JoinServer()
 

@@ -146,7 +146,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	}
 	welcome := &agentpb.Welcome{ServerId: s.Name, HeartbeatMs: s.Lease.Milliseconds() / 4}
 	if s.needsInventory(hello) {
-		if welcome.SetAside, err = s.takeInventory(stream, hello.HostId); err != nil {
+		if welcome.SetAside, err = s.takeInventory(stream, hello); err != nil {
 			return status.Errorf(codes.Unavailable, "take the host's inventory: %v", err)
 		}
 	}

@@ -31,7 +31,7 @@ func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 
 // takeInventory asks a host what it has, and records that before the host gets any assignments. It returns the volumes whose
 // files there are obsolete.
-func (s *Server) takeInventory(stream agentpb.Control_SessionServer, host string) (obsolete []string, err error) {
+func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agentpb.Hello) (obsolete []string, err error) {
 	if err := stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_SendInventory{SendInventory: true}}); err != nil {
 		return nil, err
 	}
@@ -44,10 +44,11 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, host string
 		return nil, errors.New("the host did not send its inventory")
 	}
 
-	ctx, listed := stream.Context(), map[string]bool{}
+	ctx, host, listed := stream.Context(), hello.HostId, map[string]bool{}
 	for _, v := range in.Volumes {
 		listed[v.Id] = !v.Deleted && !v.Incoming && v.From == nil
-		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
+		dated := v.Label != nil || hello.Rejoined // an earlier release assigned it without a label
+		if row := store.Volumes.Get(s.DB.Stale(), v.Id); listed[v.Id] && dated && lifecycle.Obsolete(row, host, fromNanos(v.Label.GetFilled())) {
 			obsolete = append(obsolete, v.Id)
 		}
 	}

@@ -1,0 +1,95 @@
+package backup
+
+import (
+	"context"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// saveChangesAfter is the least time between two saves after ordinary changes.
+	saveChangesAfter = 5 * time.Minute
+	// savingShare limits early saves to one part in this many of the time.
+	savingShare = 20
+)
+
+// saver saves the state every hour, also during a long backup, and again after a failure. It saves it early after changes that a
+// restore would otherwise miss.
+type saver struct {
+	*Service
+	seen *store.View // at the last step
+	// changed is when a step last found a change of resources with data. urgent is the same for a change without which a volume
+	// cannot be read.
+	changed, urgent time.Time
+
+	took   time.Duration // by the last save
+	early  string        // the name of the last state, if it was early; the next one replaces it
+	hourly time.Time     // of the last state that was not early
+}
+
+func (r *saver) step(ctx context.Context) error {
+	v := r.DB.Stale()
+	p := active(v)
+	if r.noteChanges(v, p); p == nil {
+		return nil
+	}
+	if r.early == "" {
+		r.hourly = p.Saved
+	}
+	due := p.Trouble != "" || time.Since(r.hourly) >= saveEvery && time.Since(p.Since) >= time.Minute
+	if !due && !r.dueEarly(p) {
+		return nil
+	}
+
+	began := time.Now()
+	name, err := r.saveNow(ctx)
+	if err != nil {
+		return err
+	}
+	replaced := r.early
+	r.took, r.urgent, r.early = time.Since(began), time.Time{}, name
+	if due {
+		r.early = ""
+	}
+	if replaced == "" {
+		return nil
+	}
+	return r.main(p).delete(ctx, &agentpb.RepositoryCall_Delete{States: []string{replaced}})
+}
+
+func (r *saver) dueEarly(p *model.BackupPlan) bool {
+	age := time.Since(p.Saved)
+	if age < r.took*savingShare {
+		return false
+	}
+	return r.urgent.After(p.Saved) || r.changed.After(p.Saved) && age >= saveChangesAfter && !p.Saved.IsZero()
+}
+
+// noteChanges compares a view with that of the last step. The plan may be nil.
+func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
+	old := r.seen
+	if r.seen = &v; old == nil || p == nil {
+		return
+	}
+	sameKeys := store.KMSKeys.Same(*old, v)
+	if sameKeys && store.Instances.Same(*old, v) && store.Volumes.Same(*old, v) && store.Snapshots.Same(*old, v) &&
+		store.Buckets.Same(*old, v) && store.Memberships.Same(*old, v) && store.RemovedHosts.Same(*old, v) {
+		return
+	}
+	if r.changed = time.Now(); !sameKeys || loadsNewVolume(v, p) {
+		r.urgent = r.changed
+	}
+}
+
+// loadsNewVolume reports whether a new volume still needs its snapshot, which the saved state may not know.
+func loadsNewVolume(v store.View, p *model.BackupPlan) bool {
+	for volume := range store.Volumes.List(v) {
+		if volume.Loading && volume.Created.After(p.Saved) {
+			return true
+		}
+	}
+	return false
+}
