@@ -225,6 +225,7 @@ func (w *labWorld) RestoreServer(key string, keepHosts bool) time.Time {
 func (w *labWorld) Rejoin(host string) {
 	w.giveToken(host, "--role", "agent")
 	w.must(w.Release(host, "agent"))
+	w.must(w.PowerOn(w.t.Context(), host))
 }
 
 // onHosts returns the files below the hosts' data directories that match a pattern.

@@ -153,6 +153,31 @@ func (o *Owner) lose(args []string) func() {
 	}
 }
 
+// mislay removes a host as lost, and then finds it again. Its disks that had no other copy return, and the others are set aside.
+func (o *Owner) mislay(args []string) func() {
+	h := o.host(args[0])
+	return func() {
+		var had []*disk
+		o.eachDisk(func(d *disk) { had = append(had, d) })
+		o.w.Begin(Power, h)
+		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
+		named := o.accept("GET /v1/hosts/"+h+"/removal?lost=true", "DELETE /v1/hosts/"+h+"?lost=true")
+		o.w.Rejoin(h)
+		o.awaitHost(h, "ready", o.isReady)
+		o.hostReplaced = time.Now()
+
+		for _, d := range had {
+			switch item, ok := named[d.volume]; {
+			case !ok || d.isBlank():
+			case item.Lost():
+				o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
+			case !o.w.HasSetAside(d.volume):
+				o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
+			}
+		}
+	}
+}
+
 // reinstall erases a host, which then joins with its old ID.
 func (o *Owner) reinstall(args []string) func() {
 	h := o.host(args[0])
@@ -199,8 +224,8 @@ func (o *Owner) reinstall(args []string) func() {
 	}
 }
 
-// accept previews a destructive command, runs it, and applies to the model what it has named.
-func (o *Owner) accept(preview, command string) {
+// accept previews a destructive command, runs it, and applies to the model what it has named. It returns that, by ID.
+func (o *Owner) accept(preview, command string) map[string]copies.Item {
 	var named, done adminapi.HostChange
 	o.must(o.w.Admin(o.ctx, preview, nil, &named))
 	o.must(o.w.Admin(o.ctx, command, nil, &done))
@@ -222,6 +247,7 @@ func (o *Owner) accept(preview, command string) {
 	for _, i := range sorted(o.instances) {
 		o.acceptInstance(i, items)
 	}
+	return items
 }
 
 // forgetSnapshots removes from the model the snapshots that Mica has named as lost with a host.

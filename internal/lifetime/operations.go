@@ -54,6 +54,7 @@ func init() { // the functions refer to the table
 		"drain":     {args: "HOST", weight: 2, do: (*Owner).drain},
 		"retire":    {args: "HOST", weight: 2, do: (*Owner).retire},
 		"lose":      {args: "HOST", weight: 2, calm: true, do: (*Owner).lose},
+		"mislay":    {args: "HOST", weight: 1, calm: true, do: (*Owner).mislay},
 		"reinstall": {args: "HOST", weight: 2, calm: true, do: (*Owner).reinstall},
 		"readdress": {args: "HOST", weight: 1, calm: true, do: (*Owner).readdress},
 		"power-cut": {options: []string{"late"}, weight: 1, calm: true, do: (*Owner).powerCut},

@@ -67,7 +67,7 @@ type Machines interface {
 	Readdress(machine string)
 	// RestoreServer erases the only server, and runs `mica backup restore` on it. It returns when the restored state was saved.
 	RestoreServer(key string, keepHosts bool) (saved time.Time)
-	// Rejoin ends a host's guests, and joins it to a restored cloud as a new host. It keeps its disks.
+	// Rejoin joins a host that is off, or whose guests were ended, as a new host. It keeps its disks.
 	Rejoin(host string)
 	// HasSetAside reports whether a host has renamed an old file of a volume.
 	HasSetAside(volume string) bool
