@@ -62,7 +62,7 @@ func (w *labWorld) sendTo(ctx context.Context, server lab.Node, service, method,
 	return resp.StatusCode, answer, err
 }
 
-// EC2 implements lifetime.API. Every guest gets a shell.
+// EC2 implements lifetime.API. Every guest gets a shell, and one CPU: with UEFI, the unused second one would spin.
 func (w *labWorld) EC2(ctx context.Context, action string, out any, params ...string) error {
 	form := harness.Form(action, versions["ec2"], params...)
 	for name := range form {
@@ -72,6 +72,8 @@ func (w *labWorld) EC2(ctx context.Context, action string, out any, params ...st
 	}
 	if action == "RunInstances" {
 		form.Set("UserData", base64.StdEncoding.EncodeToString([]byte(firmwareShell)))
+		form.Set("CpuOptions.CoreCount", "1")
+		form.Set("CpuOptions.ThreadsPerCore", "1")
 	}
 	header := http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}
 	status, answer, err := w.send(ctx, strings.HasPrefix(action, "Describe"), "ec2", http.MethodPost, "/", header, form.Encode())
