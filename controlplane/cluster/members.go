@@ -156,6 +156,7 @@ func (c *Cluster) announce(ctx context.Context) {
 		}
 		if n.LeaderServer().ID == "" {
 			c.outcast(ctx, n)
+			c.announceAddress(ctx, n, row)
 		}
 		var pause <-chan time.Time
 		if !n.Leader() && row != nil && !row.Equal(self) {
@@ -173,6 +174,26 @@ func (c *Cluster) announce(ctx context.Context) {
 		case <-changed:
 		case <-pause:
 		case <-time.After(5 * time.Second):
+		}
+	}
+}
+
+// announceAddress tells the other servers that this one has a new address. Until then no leader reaches it, so it knows of none.
+// Its row is nil if it has not applied its log yet.
+func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node, row *model.Server) {
+	self := c.self()
+	known := slices.ContainsFunc(n.Status().Servers, func(s consensus.Server) bool { return s.ID == self.ID && s.Address == self.Address })
+	if row != nil {
+		known = row.Address == self.Address
+	}
+	if known {
+		return
+	}
+	for _, address := range c.others(n) {
+		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+		err := join.Post(ctx, c.client, address, pathAnnounce+"?only=address", self, &struct{}{})
+		if cancel(); err == nil {
+			return
 		}
 	}
 }
@@ -222,8 +243,14 @@ func (c *Cluster) announced(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	err := c.node.Load().Update(r.Context(), store.Meta{Action: "AnnounceServer", Actor: s.ID}, func(tx *store.Tx) error {
-		if store.Servers.Get(tx, s.ID) == nil {
+		row := store.Servers.Get(tx, s.ID)
+		if row == nil {
 			return denied("%s is not a server of this cluster", s.ID)
+		}
+		if r.URL.Query().Get("only") == "address" {
+			moved := *row
+			moved.Address = s.Address
+			return putServer(tx, moved)
 		}
 		return putServer(tx, s)
 	})

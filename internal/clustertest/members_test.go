@@ -89,3 +89,18 @@ func TestAHostThatLostItsFolderComesBack(t *testing.T) {
 	second.Up()
 	c.Wait("another host with the token that was refused", func(o *cluster.Overview) bool { return o.Up == 2 })
 }
+
+// No leader reaches a server at its new address until the server has said where it is.
+func TestAServerChangesItsAddress(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 3, 0)
+	_, moved := c.Leader()
+	moved.Stop()
+	moved.Address = testkit.FreeAddress(t)
+	moved.args[slices.Index(moved.args, "--cluster-listen")+1] = moved.Address
+	moved.Up()
+	c.Wait("the server at its new address", func(o *cluster.Overview) bool {
+		return slices.ContainsFunc(o.Servers, func(s cluster.Seen) bool { return s.Address == moved.Address && s.Healthy })
+	})
+	moved.Ready()
+}

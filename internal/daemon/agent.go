@@ -195,6 +195,7 @@ func serveHost(ctx context.Context, cfg *Config, log *slog.Logger, up *serverlin
 		advice := up.Removed(err)
 		if advice != "" && mayRejoin && !admitted.Load() {
 			fail(errWasRemoved)
+			return ""
 		}
 		return advice
 	}
