@@ -67,6 +67,9 @@ func describeProgress(p backup.Progress) string {
 	}
 	text := fmt.Sprintf("Still to restore: %s.",
 		withBuckets(p.BucketsLeft, counted(p.VolumesLeft, "volume"), counted(p.InstancesLeft, "instance"), counted(p.ImagesLeft, "image")))
+	if p.BucketsLeft+p.VolumesLeft+p.InstancesLeft+p.ImagesLeft == 0 {
+		text = "The restore needs its hosts."
+	}
 	const shown = 10
 	if len(p.Waiting) > shown {
 		p.Waiting = append(slices.Clone(p.Waiting[:shown]), fmt.Sprintf("and %d more", len(p.Waiting)-shown))

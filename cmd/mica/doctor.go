@@ -39,7 +39,7 @@ func doctorCommand() *cobra.Command {
 
 func diagnose(cmd *cobra.Command, cfg *daemon.Config, asJSON, fix bool) error {
 	look := func() []doctor.Check {
-		return slices.Concat(daemon.HostChecks(cmd.Context(), cfg), []doctor.Check{unknownGuests(cfg)}, certificateChecks(cmd, cfg),
+		return slices.Concat(daemon.HostChecks(cmd.Context(), cfg), []doctor.Check{unknownGuests(cmd, cfg)}, certificateChecks(cmd, cfg),
 			hostsPassedOver(cmd), lanChecks(cmd), vpnChecks(cmd), balancerChecks(cmd), edgeChecks(cmd), inventoryChecks(cmd), migrationChecks(cmd),
 			nameChecks(cmd), serversClocks(cmd), backupsCheck(cmd), copiesChecks(cmd), permissionChecks(cmd),
 			daemon.TelemetryChecks(cfg.DataDir))

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -78,11 +79,15 @@ func (f *lossFlags) proceed(cmd *cobra.Command, loss []copies.Item) (bool, error
 }
 
 // run previews a command on a host, asks if necessary, and runs the command unless it would then affect other data.
-func (f *lossFlags) run(cmd *cobra.Command, c *adminClient, preview, method, path string, query url.Values, success string) error {
+func (f *lossFlags) run(cmd *cobra.Command, c *adminClient, preview, method, path string, query url.Values, heading func([]copies.Item) string) error {
 	var planned, done adminapi.HostChange
 	if f.dryRun || !f.yes {
 		if err := c.do(cmd.Context(), http.MethodGet, preview+"?"+query.Encode(), nil, &planned); err != nil {
 			return err
+		}
+		if len(planned.Absent) > 0 && len(planned.Loss) > 0 {
+			fmt.Fprintf(cmd.ErrOrStderr(), "Warning: these hosts have not connected since the server was restored, and may have newer data: %s.\n",
+				strings.Join(planned.Absent, ", "))
 		}
 		if ok, err := f.proceed(cmd, planned.Loss); !ok {
 			return err
@@ -93,7 +98,7 @@ func (f *lossFlags) run(cmd *cobra.Command, c *adminClient, preview, method, pat
 	if err := c.do(cmd.Context(), method, path+"?"+query.Encode(), nil, &done); err != nil {
 		return err
 	}
-	printLoss(cmd.OutOrStdout(), success, done.Loss)
+	printLoss(cmd.OutOrStdout(), heading(done.Loss), done.Loss)
 	return nil
 }
 
@@ -111,7 +116,8 @@ func removeHostCommand() *cobra.Command {
 	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
 		path := "/v1/hosts/" + url.PathEscape(args[0])
 		flags.yes = flags.yes || !lost // the server refuses to remove a host with data
-		return flags.run(cmd, c, path+"/removal", http.MethodDelete, path, url.Values{"lost": {fmt.Sprint(lost)}}, "Removed "+args[0]+".")
+		removed := func([]copies.Item) string { return "Removed " + args[0] + "." }
+		return flags.run(cmd, c, path+"/removal", http.MethodDelete, path, url.Values{"lost": {fmt.Sprint(lost)}}, removed)
 	})
 	c.Flags().BoolVar(&lost, "lost", false, "remove a host that is permanently down, and give up the data on it")
 	flags.register(c)
@@ -128,7 +134,12 @@ func restoreHostCommand() *cobra.Command {
 		Example: "  mica host restore h2 --dry-run",
 	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
 		path := "/v1/hosts/" + url.PathEscape(args[0]) + "/restore"
-		return flags.run(cmd, c, path, http.MethodPost, path, url.Values{}, "Began to restore the missing volumes of "+args[0]+".")
+		return flags.run(cmd, c, path, http.MethodPost, path, url.Values{}, func(loss []copies.Item) string {
+			if len(loss) == 0 {
+				return args[0] + " has reported no missing volume with data. A host checks its files once a minute."
+			}
+			return "Began to restore the missing volumes of " + args[0] + "."
+		})
 	})
 	flags.register(c)
 	return c

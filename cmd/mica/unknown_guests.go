@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -68,10 +69,17 @@ func printStray(w io.Writer, s *adminapi.StrayView) {
 		s.Instance, s.Name, strings.TrimSpace(s.PrivateIP+" "+s.PublicIP), s.Host, s.Phase, s.Instance, s.Instance)
 }
 
-// unknownGuests checks that the servers know all guests of this host.
-func unknownGuests(cfg *daemon.Config) doctor.Check {
+// unknownGuests checks that the servers know all guests of this host, or on a server, of all hosts.
+func unknownGuests(cmd *cobra.Command, cfg *daemon.Config) doctor.Check {
 	check := doctor.Check{Name: "unknown guests", Status: doctor.Pass, Detail: "none"}
 	kept, err := assigned.Kept(cfg.DataDir)
+	var strays []adminapi.StrayView
+	askServer(cmd, "/v1/strays", &strays)
+	for _, s := range strays {
+		if !slices.Contains(kept, s.Instance) {
+			kept = append(kept, s.Instance)
+		}
+	}
 	switch {
 	case err != nil:
 		check.Status, check.Detail = doctor.Warn, err.Error()

@@ -205,6 +205,8 @@ type HostChange struct {
 	Loss []copies.Item `json:"loss,omitempty"`
 	// Digest identifies Loss. A command with the parameter accept=DIGEST fails if it would affect other data.
 	Digest string `json:"digest,omitempty"`
+	// Absent are other hosts that a restored server still waits for. They may have newer copies of what is in Loss.
+	Absent []string `json:"absent,omitempty"`
 	// Stays is the data that only a drained host has.
 	Stays []copies.Item `json:"stays,omitempty"`
 }

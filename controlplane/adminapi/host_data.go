@@ -40,7 +40,7 @@ func (a *API) losing(action string, change func(*http.Request, *store.Tx, string
 			if err != nil {
 				return err
 			}
-			out.Host = h.ID
+			out.Host, out.Absent = h.ID, a.absentHosts(tx, h.ID)
 			if out.Loss, err = change(r, tx, h.ID); err != nil {
 				return err
 			}
@@ -89,7 +89,19 @@ func (a *API) removeHost(r *http.Request, tx *store.Tx, id string) (loss []copie
 }
 
 func (a *API) restoreHost(_ *http.Request, tx *store.Tx, id string) ([]copies.Item, error) {
+	if absent := a.absentHosts(tx, id); len(absent) > 0 {
+		return nil, apierr.WithStatus(http.StatusConflict, "IncorrectState", "host %s has not connected since the server was restored, and may have "+
+			"these volumes with newer data; start it, or run `mica host remove %[1]s --lost` first", absent[0])
+	}
 	return lifecycle.RestoreMissing(tx, id, a.Placement)
+}
+
+// absentHosts returns the names of the other hosts that a restored server still waits for.
+func (a *API) absentHosts(r store.Reader, but string) []string {
+	if a.Backups == nil {
+		return nil
+	}
+	return slices.DeleteFunc(a.Backups.Absent(r), func(name string) bool { return name == store.Hosts.Get(r, but).Name })
 }
 
 func (a *API) retire(r *http.Request) (any, error) {

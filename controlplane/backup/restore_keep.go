@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-const interrupted = "it had not finished when the restored state was saved"
+const interrupted = "its outcome is unknown, because the servers were restored from a state that was saved while it ran"
 
 // keepHosts returns the steps that remove only the servers. Operations that were in progress fail without being continued or
 // undone: they have probably finished since, and the hosts will say how.
@@ -45,22 +45,34 @@ func keepHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 // isKept reports whether a host is from before the restore.
 func isKept(p *model.BackupPlan, h *model.Host) bool { return h.Registered.Before(p.Restore.Begun) }
 
-// awaitedHosts says what the operator has to do about the kept hosts before the restore can end.
-func (s *Service) awaitedHosts(v store.View, p *model.BackupPlan) (waiting []string) {
-	var lacking []string
-	for h := range store.Hosts.List(v) {
-		switch {
-		case !isKept(p, h):
-		case !s.Hosts.Connected(h.ID):
-			waiting = append(waiting, fmt.Sprintf("host %s has not connected; if it is lost, run `mica host remove %[1]s --lost`", h.Name))
-		case len(copies.Missing(v, h.ID)) > 0:
-			lacking = append(lacking, fmt.Sprintf("host %s lacks volumes, and no other host has them; run `mica host restore %[1]s`", h.Name))
+// Absent returns the names of the kept hosts that a running restore still waits for. They may have any volume, with newer data.
+func (s *Service) Absent(r store.Reader) (names []string) {
+	p := Plan(r)
+	if p == nil || !p.Restore.Running() {
+		return nil
+	}
+	for h := range store.Hosts.List(r) {
+		if isKept(p, h) && !s.Hosts.Connected(h.ID) {
+			names = append(names, h.Name)
 		}
 	}
-	if len(waiting) > 0 { // such a host may have the volumes
+	return names
+}
+
+// awaitedHosts says what the operator has to do about the kept hosts before the restore can end.
+func (s *Service) awaitedHosts(v store.View, p *model.BackupPlan) (waiting []string) {
+	for _, name := range s.Absent(v) {
+		waiting = append(waiting, fmt.Sprintf("host %s has not connected; if it is lost, run `mica host remove %[1]s --lost`", name))
+	}
+	if len(waiting) > 0 {
 		return waiting
 	}
-	return lacking
+	for h := range store.Hosts.List(v) {
+		if isKept(p, h) && len(copies.Missing(v, h.ID)) > 0 {
+			waiting = append(waiting, fmt.Sprintf("host %s lacks volumes, and no other host has them; run `mica host restore %[1]s`", h.Name))
+		}
+	}
+	return waiting
 }
 
 // newerThanTheState names what the hosts have, and the restored state lacks.

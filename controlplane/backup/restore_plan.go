@@ -193,7 +193,8 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 	}
 	for i := range store.Images.List(x.v) {
 		for _, id := range i.Snapshots() {
-			if i.State == lifecycle.ImageAvailable && x.damage[id] != "" {
+			// With the hosts kept, nothing depends on such an image, and its owner has most likely deleted it.
+			if i.State == lifecycle.ImageAvailable && x.damage[id] != "" && !x.Source.KeepHosts {
 				x.Unsaved = append(x.Unsaved, fmt.Sprintf("image %s: %s", i.ID, x.damage[id]))
 			}
 		}

@@ -102,6 +102,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	}
 	if want.Exists && !want.Incoming {
 		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
+			v.a.volumes.Hint(volume) // so that the servers hear of it at once
 			return none, noFile(volume)
 		} else if err != nil {
 			return none, err

@@ -94,6 +94,11 @@ func (o *Owner) restoreServer(status backup.Status, lostHost string) {
 	maps.DeleteFunc(o.snapshots, func(_ string, s *snapshot) bool { return s.made.After(saved) })
 
 	o.awaitRestore(lostHost)
+	if other := slices.IndexFunc(o.hosts, func(h string) bool { return h != lostHost }); lostHost != "" {
+		if o.admin("POST /v1/hosts/"+o.hosts[other]+"/restore") == nil {
+			o.fail(NamesFirst, "volumes can be restored while %s may still have them", lostHost)
+		}
+	}
 	for _, h := range o.hostList() { // the state may be from the middle of a step
 		if h.Cordoned {
 			o.must(o.admin("POST /v1/hosts/" + h.Name + "/uncordon"))

@@ -61,6 +61,9 @@ func (s *Server) takeInventory(stream agentpb.Control_SessionServer, hello *agen
 			return nil, err
 		}
 	}
+	if len(obsolete) > 0 {
+		s.Log.Warn("a host has files of volumes that were restored elsewhere, and renames them to *.before-restore-*", "host_id", host, "volumes", obsolete)
+	}
 	s.Log.Info("compared a host's guests and volumes with the state", "host_id", host, "volumes", len(in.Volumes), "boots", len(in.Boots))
 	return obsolete, nil
 }

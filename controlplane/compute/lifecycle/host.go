@@ -125,6 +125,8 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	switch boots, only := live(tx, id), copies.Without(tx, copies.Machine{Host: id}); {
 	case !h.Cordoned:
 		return held("it still accepts new instances; run `mica host retire` first")
+	case len(boots) > 0 && !h.Up:
+		return held("it is down, and still has %d guests, such as %s; start it, or add --lost if it will not return", len(boots), boots[0].Instance)
 	case len(boots) > 0:
 		return held("it still has %d guests, such as %s; run `mica host retire` to migrate or stop them", len(boots), boots[0].Instance)
 	case len(volumes) > 0 && volumes[0].Instance != "":
@@ -202,7 +204,7 @@ func mayGiveUp(r store.Reader, id string) error {
 	case h == nil:
 		return nil
 	case h.Up:
-		return apierr.New("IncorrectState", "host %s is up: only one that is down can be removed as lost", id)
+		return apierr.New("IncorrectState", "host %s is up: only one that is down can be removed as lost; `mica host show` lists what its loss would cost", id)
 	case h.Storage != "":
 		return apierr.New("IncorrectState",
 			"host %s uses the shared storage %s, so its instances can be recovered; start or terminate them first", id, h.Storage)
