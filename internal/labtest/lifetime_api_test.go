@@ -30,10 +30,14 @@ func (w *labWorld) send(ctx context.Context, repeatable bool, service, method, p
 		status, answer, err := w.sendTo(ctx, server, service, method, path, header, body)
 		failed, _ := errors.AsType[*net.OpError](err)
 		notTaken := failed != nil && failed.Op == "dial" || status == http.StatusServiceUnavailable && !bytes.Contains(answer, []byte("ServiceUnavailable"))
-		if again := notTaken || repeatable && (err != nil || status >= 500); !again || ctx.Err() != nil || time.Since(began) > deadline {
+		if again := notTaken || repeatable && (err != nil || status >= 500); !again || time.Since(began) > deadline {
 			return status, answer, err
 		}
-		time.Sleep(300 * time.Millisecond)
+		select {
+		case <-ctx.Done():
+			return 0, nil, ctx.Err()
+		case <-time.After(300 * time.Millisecond):
+		}
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/micacloud/mica/internal/harness"
 	"github.com/micacloud/mica/internal/testkit"
@@ -66,9 +65,14 @@ func (u *upgradableLab) Upgrade() {
 	for _, h := range u.hosts() {
 		must(u.t, u.Restart(u.t.Context(), h, "agent"))
 	}
+	connections := func() int {
+		log, _ := os.ReadFile(filepath.Join(u.Dir, "s1", "log", "server.log")) // the next look may find it
+		return strings.Count(string(log), "host connected")
+	}
+	before := connections()
 	testkit.Wait(u.t, deadline, "the upgrade to finish", func() bool {
 		return strings.Contains(u.mica("cluster", "upgrade", "--finish"), "finished: schema")
 	})
 	u.upgraded = true
-	time.Sleep(5 * time.Second) // the hosts reconnect
+	testkit.Wait(u.t, deadline, "the hosts to reconnect", func() bool { return connections() >= before+len(u.hosts()) })
 }
