@@ -287,6 +287,9 @@ func (a *Agent) wake(keys []string) {
 			a.boots.Hint(id)
 		case "volume":
 			guests = true
+			if v := a.set.Volume(id); v.GetRestored() && !v.Exists { // an equal status of its earlier file would hide the new one
+				a.reports.forgetVolume(id)
+			}
 			a.volumes.Hint(id)
 			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may be to get another size
 				a.boots.Hint(v.InstanceId)

@@ -51,6 +51,8 @@ type disk struct {
 	volume  string
 	sizeGiB int
 	history []version // the last one is current
+	// standsFor is the disk that the instance no longer had when a rollback created this one, or nil.
+	standsFor *disk
 	// saved is the time of the newest complete backup that has the disk. The disk must never return to before it.
 	saved time.Time
 }
@@ -74,6 +76,14 @@ func (d *disk) now() data { return d.history[len(d.history)-1].data }
 
 // isBlank reports whether nothing was ever written to the disk.
 func (d *disk) isBlank() bool { return len(d.history) == 1 && d.now() == data{} }
+
+// original returns the first of the disks that stand for each other.
+func (d *disk) original() *disk {
+	if d.standsFor == nil {
+		return d
+	}
+	return d.standsFor.original()
+}
 
 func (d *disk) set(to data) { d.history = append(d.history, version{to, time.Now()}) }
 

@@ -157,6 +157,11 @@ func (o *Owner) returnTo(i *instance, m moment) {
 	rest := maps.Clone(i.disks)
 	for _, device := range slices.Sorted(maps.Keys(m.disks)) {
 		saved, found := m.disks[device], false
+		if have := sorted(rest); !slices.Contains(have, saved.of) { // the disk that it stands for may be attached again
+			if at := slices.IndexFunc(have, func(d *disk) bool { return d.original() == saved.of.original() }); at >= 0 {
+				saved.of = have[at]
+			}
+		}
 		for at, d := range rest {
 			if d == saved.of {
 				found = true
@@ -169,6 +174,7 @@ func (o *Owner) returnTo(i *instance, m moment) {
 		d := saved.of
 		if !found { // later rollbacks to the same moment treat the new disk as the old one
 			d = newDisk(saved.data, saved.sizeGiB)
+			d.standsFor = saved.of
 			o.succeed(i, saved.of, d)
 		}
 		d.set(saved.data)
