@@ -286,7 +286,7 @@ func TestRestoreInstance(t *testing.T) {
 		m.until(">terminated<", "DescribeInstances", "InstanceId.1", instance)
 	}
 
-	m.find(original, m.mica("backup", "restore-instance", "db", "--dry-run"))
+	m.find(volumes["/dev/sdf"]+" would be restored", m.mica("backup", "restore-instance", "db", "--dry-run"))
 	copied := restoreCopy()
 	m.wantSums(copied, second)
 	m.find(`<encrypted>true<`, m.ec2("DescribeVolumes", "VolumeId.1", m.volumesOf(copied)["/dev/sdg"]))
