@@ -63,9 +63,9 @@ func (o *owner) drainHost() {
 	host := askAdmin[adminapi.HostView](o, "/v1/hosts/"+web.Host).Name
 	o.open("Hosts")
 	o.ClickInRow(host, "Data")
-	o.Sees("this instance has no other copy")
+	o.Sees("the latest other copy of this instance")
 	o.Inspect("dialog data of a host")
-	o.Click("Close")
+	o.ClickInRow(host, "Close")
 	o.ClickInRow(host, "Drain…")
 	o.Submit()
 	o.until(host+" to be drained", `(host) => [...document.querySelectorAll("table.hosts tr")].some((row) =>
