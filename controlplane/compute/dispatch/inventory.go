@@ -84,7 +84,7 @@ func (s *Server) takeFound(ctx context.Context, host string, found lifecycle.Fou
 	return s.updateInventory(ctx, host, take)
 }
 
-// groups sorts an inventory by instance. Each detached volume is a group of its own.
+// groups splits an inventory into one entry for each instance with its volumes, and one for each detached volume.
 func (s *Server) groups(host string, in *agentpb.Inventory, listed map[string]bool) (out []lifecycle.Found) {
 	groups, volumes := map[string]lifecycle.Found{}, map[string]*agentpb.Volume{}
 	for _, v := range in.Volumes {
