@@ -54,7 +54,7 @@ func (r *saver) step(ctx context.Context) error {
 	if due {
 		r.early = ""
 	}
-	if replaced == "" {
+	if replaced == "" || replaced == name { // names repeat if the clock stands still
 		return nil
 	}
 	return r.main(p).delete(ctx, &agentpb.RepositoryCall_Delete{States: []string{replaced}})
