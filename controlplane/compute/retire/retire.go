@@ -7,6 +7,7 @@ package retire
 import (
 	"context"
 	"errors"
+	"fmt"
 	"iter"
 	"time"
 
@@ -72,7 +73,10 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 			s.Snapshots++
 		}
 	}
-	s.Done = s.Guests+s.Volumes+s.Snapshots == 0
+	if s.Done = s.Guests+s.Volumes+s.Snapshots == 0; !s.Done && !h.Up {
+		s.Problems = append(s.Problems, fmt.Sprintf("%s is down, and nothing can leave it until it returns. If it is gone for good, "+
+			"run `mica host remove %[1]s --lost`", h.Name))
+	}
 	return s
 }
 
