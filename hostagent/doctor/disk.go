@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -97,6 +98,26 @@ func (h *host) freeDisk(_ context.Context, cfg Config) Check {
 	if c.Status != Pass {
 		c.Detail += ": launches and imports fail when the disk is full"
 		c.Fix = "free up space, or choose another directory with --data-dir or --storage-dir"
+	}
+	return c
+}
+
+// setAside finds the disks that a restore has renamed. Nothing else lists or deletes them.
+func (h *host) setAside(_ context.Context, cfg Config) Check {
+	c := Check{Name: "old disks", Status: Pass, Detail: "no disks were set aside by a restore"}
+	dir := filepath.Join(cmp.Or(cfg.StorageDir, cfg.DataDir), "volumes")
+	entries, _ := os.ReadDir(h.path(dir)) // a new host has none
+	var volumes []string
+	for _, e := range entries {
+		if volume, _, found := strings.Cut(e.Name(), ".qcow2.before-restore-"); found {
+			volumes = append(volumes, volume)
+		}
+	}
+
+	if len(volumes) > 0 {
+		c.Status = Warn
+		c.Detail = fmt.Sprintf("a restore has set aside old disks of %s; they may have newer data than the backup", strings.Join(slices.Compact(volumes), ", "))
+		c.Fix = "copy what you need out of " + filepath.Join(dir, "*.before-restore-*") + ", and then delete these files"
 	}
 	return c
 }

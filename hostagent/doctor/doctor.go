@@ -90,7 +90,7 @@ func run(ctx context.Context, cfg Config, h *host) []Check {
 		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
 		h.mirroring, h.bgpSessions, h.ipv6Outside,
 		h.hostDevices,
-		h.dataDirPath, h.freeDisk, h.fsyncTime, h.clock,
+		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
 	}
 	if cfg.Server {
 		checks = []func(context.Context, Config) Check{h.server, h.privileges, h.qemuImg, h.ports, h.freeDisk, h.fsyncTime, h.clock}

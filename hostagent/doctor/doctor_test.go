@@ -186,6 +186,19 @@ func TestDataDirMustBePassable(t *testing.T) {
 	}
 }
 
+func TestDisksThatWereSetAside(t *testing.T) {
+	h, cfg := replay(t, "debian13"), Config{DataDir: "/data", StorageDir: "/disks"}
+	add(t, h, "/disks/volumes/vol-1.qcow2", "")
+	if c := h.setAside(t.Context(), cfg); c.Status != Pass {
+		t.Errorf("%+v", c)
+	}
+	add(t, h, "/disks/volumes/vol-2.qcow2.before-restore-20260301T120000Z", "")
+	add(t, h, "/disks/volumes/vol-2.vars.before-restore-20260301T120000Z", "")
+	if c := h.setAside(t.Context(), cfg); c.Status != Warn || !strings.Contains(c.Detail, "of vol-2;") || !strings.Contains(c.Fix, "/disks/volumes/") {
+		t.Errorf("%+v", c)
+	}
+}
+
 func TestPorts(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
