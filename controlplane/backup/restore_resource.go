@@ -70,6 +70,7 @@ func (s *Service) Restore(ctx context.Context, in Request) (*Restored, error) {
 	}
 	if in.InPlace && src.instance != nil {
 		omitEjected(s.DB.Stale(), src, out)
+		noteUnsaved(s.DB.Stale(), src, out)
 	}
 	for n, v := range src.volumes {
 		out.Volumes = append(out.Volumes, RestoredOne{Original: v.ID, Snapshot: src.snapshots[n].ID})
@@ -185,6 +186,18 @@ func omitEjected(r store.Reader, src *source, out *Restored) {
 		if now := store.Volumes.Get(r, then.ID); then.IsCD() && (now == nil || now.Instance != src.instance.ID) {
 			src.volumes, src.snapshots = slices.Delete(src.volumes, n, n+1), slices.Delete(src.snapshots, n, n+1)
 			out.Notes = append(out.Notes, fmt.Sprintf("the CD %s was ejected after the backup, and is not restored", then.ID))
+		}
+	}
+}
+
+// noteUnsaved names the volumes of an instance that the backup does not have.
+func noteUnsaved(r store.Reader, src *source, out *Restored) {
+	for v := range store.Volumes.By(r, "instance", src.instance.ID) {
+		if !v.IsCD() && !slices.ContainsFunc(src.volumes, func(then *model.Volume) bool {
+			now := present(r, src, then)
+			return now != nil && now.ID == v.ID
+		}) {
+			out.Notes = append(out.Notes, fmt.Sprintf("%s at %s was attached after the backup, and keeps its data", v.ID, v.Device))
 		}
 	}
 }

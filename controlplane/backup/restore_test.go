@@ -231,6 +231,25 @@ func TestAnInstanceIsRestoredInPlace(t *testing.T) {
 	})
 }
 
+func TestARestoreInPlaceNamesVolumesThatItLeaves(t *testing.T) {
+	simulated(t, func(t *testing.T, c *cloud) {
+		instance, _, _ := c.addInstance(c.firstHost().ID)
+		c.on(Settings{})
+		c.stopInstance(instance)
+		later := c.addVolume(c.firstHost().ID)
+		c.change(func(tx *store.Tx) error {
+			_, err := lifecycle.AttachVolume(tx, store.Volumes.Get(tx, later), store.Instances.Get(tx, instance), "/dev/sdg")
+			return err
+		})
+
+		out, err := c.restore(Request{ID: instance, InPlace: true, DryRun: true})
+		c.must(err)
+		if len(out.Notes) != 1 || !strings.HasPrefix(out.Notes[0], later+" at /dev/sdg was attached after the backup") {
+			t.Errorf("the notes are %q", out.Notes)
+		}
+	})
+}
+
 func TestAnEjectedCDDoesNotPreventARestoreInPlace(t *testing.T) {
 	simulated(t, func(t *testing.T, c *cloud) {
 		instance, root, cd := c.addInstance(c.firstHost().ID)
