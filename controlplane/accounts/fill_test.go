@@ -52,6 +52,7 @@ func (c *cloud) background(a tenant) {
 			store.DNSHealth.Put(tx, &model.DNSHealth{ID: v["check"]}),
 			store.DNSChallenges.Put(tx, &model.DNSChallenge{ID: store.Key(v["requested"], "value"), Certificate: v["requested"]}),
 			store.ACMEAccounts.Put(tx, &model.ACMEAccount{ID: store.Key(a.id, c.config.ACM.Directory), Account: a.id}),
+			store.Inheritances.Put(tx, &model.Inheritance{ID: instance, TPM: []byte("state")}),
 			store.Jobs.Put(tx, &model.Job{ID: "job-" + a.id, Owned: owner, Subject: instance, State: model.JobSucceeded, Ended: tx.Now()}),
 			store.RebalanceMoves.Put(tx, &model.RebalanceMove{ID: model.BootID(instance, 1), Instance: instance}),
 			store.BucketSizes.Put(tx, &model.BucketSize{Name: "data-" + a.id, Owned: owner, Bytes: 1000}),

@@ -22,7 +22,7 @@ type saver struct {
 	*Service
 	seen *store.View // at the last step
 	// changed is when a step last found a change of resources with data. urgent is the same for a change without which a volume
-	// cannot be read.
+	// cannot be read, or a TPM is lost.
 	changed, urgent time.Time
 
 	took   time.Duration // by the last save
@@ -74,7 +74,7 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	if r.seen = &v; old == nil || p == nil {
 		return
 	}
-	sameKeys := store.KMSKeys.Same(*old, v)
+	sameKeys := store.KMSKeys.Same(*old, v) && !keepsNewTPM(*old, v)
 	if sameKeys && store.Instances.Same(*old, v) && store.Volumes.Same(*old, v) && store.Snapshots.Same(*old, v) &&
 		store.Buckets.Same(*old, v) && store.Memberships.Same(*old, v) && store.RemovedHosts.Same(*old, v) {
 		return
@@ -82,6 +82,19 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	if r.changed = time.Now(); !sameKeys || loadsNewVolume(v, p) {
 		r.urgent = r.changed
 	}
+}
+
+// keepsNewTPM reports whether the state has taken over a TPM since an older view. The TPM's file may be deleted next.
+func keepsNewTPM(old, v store.View) bool {
+	if store.Inheritances.Same(old, v) {
+		return false
+	}
+	for h := range store.Inheritances.List(v) {
+		if before := store.Inheritances.Get(old, h.ID); len(h.TPM) > 0 && (before == nil || len(before.TPM) == 0) {
+			return true
+		}
+	}
+	return false
 }
 
 // loadsNewVolume reports whether a new volume still needs its snapshot, which the saved state may not know.

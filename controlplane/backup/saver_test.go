@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -37,6 +38,10 @@ func TestTheStateIsSavedEarlyAfterChanges(t *testing.T) {
 		}
 		if !savedAfter(addKey, 5*time.Second) {
 			t.Error("a new key was not saved at once")
+		}
+		keepTPM := func() { c.change(func(tx *store.Tx) error { return lifecycle.KeepTPM(tx, "i-1", []byte("state")) }) }
+		if !savedAfter(keepTPM, 5*time.Second) {
+			t.Error("the TPM of an instance without a root volume was not saved at once")
 		}
 		if now := states(); now > before+1 {
 			t.Errorf("the repository had %d states, and has %d", before, now)

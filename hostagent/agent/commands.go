@@ -27,6 +27,8 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Data, reply.AtUnixNano, err = a.consoleOutput(k.ConsoleOutput.InstanceId)
 	case *agentpb.Command_ReadVariables:
 		reply.Data, err = a.readVariables(k.ReadVariables.InstanceId)
+	case *agentpb.Command_ReadTpm:
+		reply.Data, err = a.readTPM(k.ReadTpm.VolumeId)
 	case *agentpb.Command_OpenConsole:
 		err = a.openConsole(ctx, conn, k.OpenConsole)
 	case *agentpb.Command_OpenScreen:

@@ -56,7 +56,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	}
 	out := &hypervisor.UEFI{Code: builds[at].Code, Variables: path, SMM: builds[at].SMM}
 	if slices.Contains(b.GetFirmware(), firmware.TPM) {
-		if err := v.a.snapshots.inheritTPM(v.a.set.Volume(volume)); err != nil {
+		if err := v.a.inheritTPM(v.a.set.Volume(volume)); err != nil {
 			return nil, err
 		}
 		out.TPM, err = v.a.cfg.Images.TPM(volume)
@@ -66,7 +66,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 
 // variables makes those that a guest begins with: the firmware's own, or what the image brings.
 func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
-	if found, err := v.variablesOfSnapshot(ctx, b, builds); err != nil {
+	if found, err := v.a.snapshots.takeVariables(ctx, v.a.set.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
 	} else if found {
 		return v.a.cfg.Images.Variables(b.GetRootVolume())

@@ -14,6 +14,27 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// firmwareOf returns the UEFI variables and the TPM state that belong to a volume now, for its snapshot.
+func (s *snapshots) firmwareOf(volume string) (map[string][]byte, error) {
+	files := map[string][]byte{}
+	path, _, err := s.a.cfg.Images.Variables(volume)
+	if err == nil {
+		files[imagestore.FileVariables], err = os.ReadFile(path)
+	}
+	switch {
+	case err != nil && !errors.Is(err, imagestore.ErrNotFound):
+		return nil, err
+	case err != nil && len(s.a.set.Volume(volume).GetTpm()) == 0: // only the root volumes of UEFI guests have either
+		return nil, nil
+	}
+
+	state, err := s.a.readTPM(volume)
+	if state != nil {
+		files[imagestore.FileTPM] = state
+	}
+	return files, err
+}
+
 // variablesForImage returns the UEFI variables of a snapshot's volume in EC2's form, if an image waits for them.
 func (a *Agent) variablesForImage(want *agentpb.Snapshot) ([]byte, error) {
 	if !want.ReportVariables {
@@ -29,25 +50,26 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot) ([]byte, error) {
 	return data, nil
 }
 
-// variablesOfSnapshot gives a root volume that has replaced another the UEFI variables that its snapshot carries, because the
+// takeVariables gives a root volume that has replaced another the UEFI variables that its snapshot carries, because the
 // system on it may need its boot entry. It reports false if there are none that fit the guest's firmware.
-func (v localVolumes) variablesOfSnapshot(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (found bool, err error) {
-	want := v.a.set.Volume(b.GetRootVolume())
-	if !want.GetSnapshotVariables() || want.Incoming || v.a.snapshots.place == nil {
+func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
+	if !want.GetSnapshotVariables() || want.Incoming || s.place == nil {
 		return false, nil
 	}
-	files, err := v.a.snapshots.filesOf(ctx, want)
+	files, err := s.filesOf(ctx, want)
 	if !want.Loading && (errors.Is(err, repository.ErrNotFound) || errors.Is(err, os.ErrNotExist)) { // the snapshot was deleted
 		return false, nil
 	}
 	if err != nil {
 		return false, err
 	}
+
+	secure := want.SecureBoot || slices.Contains(s.a.set.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot) // older servers say only the latter
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)
-	fits := err == nil && slices.ContainsFunc(builds, func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
-	if !fits || slices.Contains(b.GetFirmware(), firmware.SecureBoot) && !uefivars.HasPlatformKey(all) { // Secure Boot stays on
+	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
+	if !fits || secure && !uefivars.HasPlatformKey(all) { // Secure Boot stays on
 		return false, nil
 	}
-	return true, v.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
+	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
 }

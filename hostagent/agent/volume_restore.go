@@ -4,62 +4,36 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// firmwareOf returns the UEFI variables and the TPM state that belong to a volume now, for its snapshot.
-func (s *snapshots) firmwareOf(volume string) (map[string][]byte, error) {
-	images, files := s.a.cfg.Images, map[string][]byte{}
-	path, _, err := images.Variables(volume)
-	if errors.Is(err, imagestore.ErrNotFound) { // only the root volumes of UEFI guests have either
-		return nil, nil
-	}
-	if err == nil {
-		files[imagestore.FileVariables], err = os.ReadFile(path)
-	}
-	tpms, ok := s.a.cfg.Hypervisor.(hypervisor.TPMReader)
-	if err != nil || !ok {
-		return files, err
-	}
-	instance := s.a.set.Volume(volume).GetInstanceId()
-	if s.a.set.Boot(instance).GetRootVolume() != volume {
-		instance = ""
-	}
-	if path, err = images.TPM(volume); err != nil {
-		return nil, err
-	}
-	state, err := tpms.TPMState(instance, path)
-	if state != nil {
-		files[imagestore.FileTPM] = state
-	}
-	return files, err
-}
-
-// restoreFirmware gives a volume that is being restored the files that its snapshot carries. They are written before
-// the volume's disk exists, so they never replace what a guest has written.
+// restoreFirmware gives a volume that is being restored, or that has replaced a root volume, the files that its snapshot carries.
+// They are written before the volume's disk exists, so they never replace what a guest has written.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {
-	if !want.Restored || want.Exists {
+	if !want.Restored && !want.SnapshotVariables || want.Exists {
 		return nil
 	}
 	if _, err := s.a.describe(ctx, want); !errors.Is(err, imagestore.ErrNotFound) {
 		return err
 	}
+	if !want.Restored {
+		_, err := s.takeVariables(ctx, want)
+		return s.unusable(want, err)
+	}
+
 	files, err := s.filesOf(ctx, want)
 	if err == nil {
 		err = s.a.cfg.Images.RestoreFirmware(want.Id, files)
 	}
 	if err == nil {
-		err = s.inheritTPM(want)
+		err = s.a.inheritTPM(want)
 	}
 	return s.unusable(want, err)
 }
@@ -71,27 +45,6 @@ func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files ma
 		return err
 	})
 	return files, err
-}
-
-// inheritTPM gives a root volume without TPM state that of the volume which it replaces, because a TPM belongs to its instance.
-func (s *snapshots) inheritTPM(want *agentpb.Volume) error {
-	if want.GetReplaces() == "" || want.Incoming {
-		return nil
-	}
-	path, err := s.a.cfg.Images.TPM(want.Id)
-	if err == nil {
-		_, err = os.Stat(path)
-	}
-	if !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-
-	files, err := s.firmwareOf(want.Replaces)
-	if err != nil {
-		return err
-	}
-	delete(files, imagestore.FileVariables) // the new system may need its own boot entries
-	return s.a.cfg.Images.RestoreFirmware(want.Id, files)
 }
 
 // completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it loaded.

@@ -60,16 +60,21 @@ func (o *Owner) migrate(args []string) func() {
 func (o *Owner) awaitLoaded(i *instance) {
 	o.await(func() string {
 		for _, d := range i.disks {
-			var out struct {
-				Progress []int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
-			}
-			o.must(o.w.EC2(o.ctx, "DescribeVolumeStatus", &out, "VolumeId.1", d.volume))
-			if i.state == running && len(out.Progress) > 0 && out.Progress[0] < 100 {
+			if i.state == running && o.isLoading(d) {
 				return d.volume + " is loading"
 			}
 		}
 		return ""
 	})
+}
+
+// isLoading reports whether a disk's volume still needs its snapshot.
+func (o *Owner) isLoading(d *disk) bool {
+	var out struct {
+		Progress []int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
+	}
+	o.must(o.w.EC2(o.ctx, "DescribeVolumeStatus", &out, "VolumeId.1", d.volume))
+	return len(out.Progress) > 0 && out.Progress[0] < 100
 }
 
 // moving says why an instance has not arrived, or returns "".
@@ -159,6 +164,7 @@ func (o *Owner) mislay(args []string) func() {
 	return func() {
 		var had []*disk
 		o.eachDisk(func(d *disk) { had = append(had, d) })
+		had = slices.DeleteFunc(had, o.isLoading) // its file is incomplete, and its snapshot may be deleted meanwhile
 		o.w.Begin(Power, h)
 		o.awaitHost(h, "down", func(d adminapi.HostDetail) bool { return !d.Up })
 		named := o.accept("GET /v1/hosts/"+h+"/removal?lost=true", "DELETE /v1/hosts/"+h+"?lost=true")

@@ -19,6 +19,10 @@ var lifetimeMutants = []mutant{
 		"	found, states, err := s.States(ctx)\n", "	s.KeepHosts = false\n	found, states, err := s.States(ctx)\n"},
 	{"a host that joins a restored cloud late keeps its old files", "hostagent/agent/inventory.go",
 		"for _, id := range volumes {", "for _, id := range volumes[:0] {"},
+	{"the TPM leaves with a detached root volume", "controlplane/compute/lifecycle/inheritance.go",
+		"h.TPM = state", "h.TPM = nil"},
+	{"a volume that is replaced by hand loses its backups", "controlplane/compute/lifecycle/inheritance.go",
+		"isNew := v.Detached.IsZero() && v.Filled.IsZero()", "isNew := false"},
 }
 
 func TestMutantsOfStoredData(t *testing.T) {

@@ -141,7 +141,7 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	}
 	if last.ID = model.BootID(i.ID, epoch); epoch > i.Epoch {
 		last.Epoch, last.Host, last.Phase, last.Cause, last.Created, last.LastChange = epoch, host, model.PhaseReleased, model.EndAsked, tx.Now(), tx.Now()
-		if err := store.Boots.Put(tx, &last); err != nil {
+		if err := errorsOf(store.Boots.Put(tx, &last), dropTPM(tx, i.ID)); err != nil {
 			return err
 		}
 	}

@@ -135,7 +135,7 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		return err
 	}
 	if next.Phase == model.PhaseRunning && forward {
-		if err := errorsOf(volumesRun(tx, i.ID), rootRuns(tx, i.ID), back(tx, i.ID, &next), verdictOn(tx, &next)); err != nil {
+		if err := errorsOf(volumesRun(tx, i.ID), rootRuns(tx, i.ID), dropTPM(tx, i.ID), back(tx, i.ID, &next), verdictOn(tx, &next)); err != nil {
 			return err
 		}
 	}

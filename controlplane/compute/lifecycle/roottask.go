@@ -3,7 +3,6 @@ package lifecycle
 import (
 	"slices"
 
-	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/ids"
@@ -54,15 +53,8 @@ func Succeed(tx *store.Tx, v, old *model.Volume) {
 	if !tx.Knows(13) {
 		return
 	}
-	if v.Filled = tx.Now(); old == nil {
-		return
-	}
-
-	v.Ancestors = []string{old.ID}
-	for _, id := range copies.Ancestors(tx, old) {
-		if store.Snapshots.First(tx, "volume", id) != nil {
-			v.Ancestors = append(v.Ancestors, id)
-		}
+	if v.Filled = tx.Now(); old != nil {
+		v.Ancestors = lineage(tx, old)
 	}
 }
 

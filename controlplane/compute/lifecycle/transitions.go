@@ -300,6 +300,11 @@ func remove(tx *store.Tx, i *model.Instance) error {
 			return err
 		}
 	}
+	if store.Inheritances.Get(tx, i.ID) != nil {
+		if err := store.Inheritances.Delete(tx, i.ID); err != nil {
+			return err
+		}
+	}
 	if err := store.Instances.Delete(tx, i.ID); err != nil {
 		return err
 	}

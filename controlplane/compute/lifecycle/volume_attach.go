@@ -54,6 +54,9 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
 	next.Attachment, next.Attached, next.Arriving = ids.New(ids.VolumeAttach), tx.Now(), inGuest(tx, i.ID)
 	next.Fault, next.Hotplugged = "", next.Arriving || i.HasSavedGuest()
+	if err := occupy(tx, &next, i); err != nil {
+		return nil, err
+	}
 	if err := store.Volumes.Put(tx, &next); err != nil {
 		return nil, err
 	}
@@ -94,7 +97,13 @@ func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 
 // volumeDetached ends a volume's attachment: no guest writes to it any more.
 func volumeDetached(tx *store.Tx, v *model.Volume) error {
-	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID {
+	i := store.Instances.Get(tx, v.Instance)
+	if i != nil {
+		if err := vacate(tx, v, i); err != nil {
+			return err
+		}
+	}
+	if i != nil && i.RootVolume == v.ID {
 		next := *i
 		next.RootVolume = ""
 		if err := store.Instances.Put(tx, &next); err != nil {

@@ -23,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 const (
@@ -44,6 +45,7 @@ type cloud struct {
 	image   string
 	market  reconcile.Loop
 	console func(host, instance string, latest bool) ([]byte, time.Time, error)
+	command func(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 }
 
 func newCloud(t testing.TB) *cloud { return newCloudWith(t, nil) }
@@ -54,7 +56,7 @@ func newCloudWith(t testing.TB, types *ec2.TypeTable) *cloud { return makeCloud(
 func newCloudOf(t testing.TB, quotas map[string]int) *cloud { return makeCloud(t, nil, quotas) }
 
 func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int, changes ...func(*ec2.Deps)) *cloud {
-	c := &cloud{t: t, db: store.NewMemory(), account: me, region: region}
+	c := &cloud{t: t, db: store.NewMemory(), account: me, region: region, command: oneVPNConnection}
 	deps := ec2.Deps{
 		Placement: scheduler.Policy{SpotReserve: 8},
 		Regions: []ec2.Region{
@@ -74,7 +76,10 @@ func makeCloud(t testing.TB, types *ec2.TypeTable, quotas map[string]int, change
 	for _, change := range changes {
 		change(&deps)
 	}
-	env := kit.Install(kit.Env{Keys: sealing, Command: oneVPNConnection}, ec2.With(deps), iam.New, sts.New)
+	command := func(ctx context.Context, host string, cmd *agentpb.Command) (*agentpb.Reply, error) {
+		return c.command(ctx, host, cmd)
+	}
+	env := kit.Install(kit.Env{Keys: sealing, Command: command}, ec2.With(deps), iam.New, sts.New)
 	c.reg, c.market = env.Registry, env.Loops()[0]
 	c.update(func(tx *store.Tx) error {
 		for _, account := range []string{me, other} {
@@ -132,11 +137,10 @@ func (c *cloud) raw(name string, params ...string) (out xmlenc.Appender, made st
 	if err != nil {
 		return nil, "", err
 	}
-	prepared, err := a.Prepare(context.Background(), in)
-	if err != nil {
+	call := &action.Call{Tx: c.db.Stale().ReadOnly(), Context: context.Background(), Account: c.account, Region: c.region}
+	if call.Prepared, err = a.Prepare(call.Within(call.Context), in); err != nil {
 		return nil, "", err
 	}
-	call := &action.Call{Context: context.Background(), Account: c.account, Region: c.region, Prepared: prepared}
 	run := func(tx *store.Tx) error {
 		call.Tx = tx
 		answer, err := a.Call(call, in)

@@ -22,7 +22,7 @@ func (a *API) registerVolumeAttachments(r *wire.Registry[*action.Call]) {
 	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "volume", Mutates: true} }
 	wire.Handle(r, spec("AttachVolume"), a.attachVolume)
 	wire.Check(r, "AttachVolume", func(in *gen.AttachVolumeRequest) error { return checkDevice(ptr.Val(in.Device)) })
-	wire.Handle(r, spec("DetachVolume"), a.detachVolume)
+	wire.HandlePrepared(r, spec("DetachVolume"), a.fetchTPM, a.detachVolume)
 }
 
 func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.VolumeAttachment, error) {
@@ -148,6 +148,9 @@ func (a *API) detachVolume(c *action.Call, in *gen.DetachVolumeRequest) (*gen.Vo
 		return nil, err
 	}
 	if err := checkUnplug(c, i.Instance, v); err != nil {
+		return nil, err
+	}
+	if err := keepTPM(c, i.Instance, v, ptr.Val(in.Force)); err != nil {
 		return nil, err
 	}
 	out := toVolumeAttachment(v)

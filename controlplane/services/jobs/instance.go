@@ -153,6 +153,7 @@ type snapshot struct {
 type disk struct {
 	device, snapshot    string
 	origin              string // identifies the volume across rollbacks
+	volume              string // of which the snapshot was taken
 	shape               model.VolumeShape
 	deleteOnTermination bool
 }
@@ -192,8 +193,11 @@ func (s *service) findSnapshot(c *action.Call, i *model.Instance, id string) (*s
 			shape := model.VolumeShape{
 				SizeGiB: int(ptr.Val(e.VolumeSize)), Type: ptr.Val(e.VolumeType), IOPS: int(ptr.Val(e.Iops)), ThroughputMiB: int(ptr.Val(e.Throughput)),
 			}
-			origin := row.Tags[instancesnapshot.TagVolume+*m.DeviceName]
-			out.disks = append(out.disks, disk{*m.DeviceName, *e.SnapshotId, origin, shape, ptr.Val(e.DeleteOnTermination)})
+			origin, volume := row.Tags[instancesnapshot.TagVolume+*m.DeviceName], ""
+			if x := store.Snapshots.Get(c, *e.SnapshotId); x != nil {
+				volume = x.Volume
+			}
+			out.disks = append(out.disks, disk{*m.DeviceName, *e.SnapshotId, origin, volume, shape, ptr.Val(e.DeleteOnTermination)})
 		}
 	}
 	return out, nil

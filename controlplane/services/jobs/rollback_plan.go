@@ -144,7 +144,10 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 
 	rest := attachedTo(c, i.ID)
 	for _, d := range s.disks {
-		origin := func(v *model.Volume) bool { return cmp.Or(v.Tags[model.TagOrigin], v.ID) == d.origin }
+		origin := func(v *model.Volume) bool {
+			byHand := d.device != i.RootDevice && slices.Contains(v.Ancestors, d.volume) // such a replacement has no tag
+			return byHand || cmp.Or(v.Tags[model.TagOrigin], v.ID) == d.origin
+		}
 		old := cmp.Or( // a detached volume and its replacement have the same origin, and both can be attached later
 			find(rest, func(v *model.Volume) bool { return origin(v) && v.Device == d.device }),
 			find(rest, origin),

@@ -40,6 +40,8 @@ const (
 	// FeaturePeerStorage says that it reads other hosts' repositories and serves its own, and that a volume moves with its
 	// UEFI variables, TPM state and saved memory.
 	FeaturePeerStorage = "peer-storage"
+	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
+	FeatureTPMTransfer = "tpm-transfer"
 	// FeatureVPCEndpoints: the agent runs the nodes of interface endpoints.
 	FeatureVPCEndpoints = "vpc-endpoints"
 	// FeatureHostedZones: the resolvers of VPCs answer from Route 53's zones.

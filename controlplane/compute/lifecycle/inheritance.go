@@ -1,0 +1,126 @@
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/micacloud/mica/controlplane/compute/copies"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+)
+
+// An owner can replace a volume by hand: detach it, and attach one that was created from a snapshot. An instance's Inheritance
+// lets its backups and its TPM follow, even if the old volume is deleted in between.
+
+// formerDisksKept limits the vacant devices that an instance remembers.
+const formerDisksKept = 32
+
+// editInheritance changes an instance's inheritance. The row exists only while it has content.
+func editInheritance(tx *store.Tx, instance string, edit func(*model.Inheritance)) error {
+	next, old := model.Inheritance{ID: instance}, store.Inheritances.Get(tx, instance)
+	if old != nil {
+		next.Disks, next.TPM = slices.Clone(old.Disks), old.TPM
+	}
+	edit(&next)
+
+	switch {
+	case !tx.Knows(14):
+		return nil
+	case len(next.Disks) > 0 || len(next.TPM) > 0:
+		return store.Inheritances.Put(tx, &next)
+	case old != nil:
+		return store.Inheritances.Delete(tx, instance)
+	}
+	return nil
+}
+
+// formerDevice returns the Device of the FormerDisk for an attached volume.
+func formerDevice(v *model.Volume, i *model.Instance) string {
+	if v.Device == i.RootDevice || v.ID == i.RootVolume {
+		return ""
+	}
+	return v.Device
+}
+
+// vacate remembers the disk of a volume that is about to be detached.
+func vacate(tx *store.Tx, v *model.Volume, i *model.Instance) error {
+	if v.IsCD() {
+		return nil
+	}
+	disk := model.FormerDisk{Device: formerDevice(v, i), Volumes: lineage(tx, v)}
+	return editInheritance(tx, i.ID, func(h *model.Inheritance) {
+		h.Disks = slices.DeleteFunc(h.Disks, func(d model.FormerDisk) bool { return d.Device == disk.Device })
+		h.Disks = append(h.Disks[max(0, len(h.Disks)+1-formerDisksKept):], disk)
+	})
+}
+
+// occupy ends the vacancy of the device at which v is being attached. A new volume from a snapshot of the device's former disk
+// continues that disk, as after a rollback.
+func occupy(tx *store.Tx, v *model.Volume, i *model.Instance) error {
+	if store.Inheritances.Get(tx, i.ID) == nil {
+		return nil
+	}
+	source := store.Snapshots.Get(tx, v.SnapshotID)
+	isNew := v.Detached.IsZero() && v.Filled.IsZero()
+
+	return editInheritance(tx, i.ID, func(h *model.Inheritance) {
+		h.Disks = slices.DeleteFunc(h.Disks, func(d model.FormerDisk) bool {
+			if d.Device == formerDevice(v, i) && isNew && source != nil && slices.Contains(d.Volumes, source.Volume) {
+				v.Filled, v.Ancestors = tx.Now(), d.Volumes
+			}
+			return d.Device == formerDevice(v, i) || d.Volumes[0] == v.ID
+		})
+	})
+}
+
+// lineage returns a volume's ID, and then those of its ancestors that still have snapshots.
+func lineage(r store.Reader, v *model.Volume) []string {
+	all := []string{v.ID}
+	for _, id := range copies.Ancestors(r, v) {
+		if store.Snapshots.First(r, "volume", id) != nil {
+			all = append(all, id)
+		}
+	}
+	return all
+}
+
+// TPMHost returns the host from which the servers must fetch an instance's TPM state before its root volume is detached.
+// It returns nil if there is nothing to fetch, or if a host of the zone could not take the state back.
+func TPMHost(tx *store.Tx, i *model.Instance) *model.Host {
+	root := store.Volumes.Get(tx, i.RootVolume)
+	if root == nil || root.Missing || !tx.Knows(14) || !slices.Contains(i.Firmware, model.FirmwareTPM) || InheritedTPM(tx, root) != nil {
+		return nil
+	}
+
+	holder := store.Hosts.Get(tx, root.Holder())
+	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+		if !slices.Contains(h.Features, model.FeatureTPMTransfer) {
+			return nil
+		}
+		if holder != nil && !holder.Up && h.Up && sameStorage(tx, holder.ID, h.ID) {
+			holder = h
+		}
+	}
+	return holder
+}
+
+// KeepTPM stores the TPM state of an instance whose root volume is being detached.
+func KeepTPM(tx *store.Tx, instance string, state []byte) error {
+	return editInheritance(tx, instance, func(h *model.Inheritance) { h.TPM = state })
+}
+
+// dropTPM deletes the stored TPM state of an instance whose guest has taken it over.
+func dropTPM(tx *store.Tx, instance string) error {
+	if h := store.Inheritances.Get(tx, instance); h == nil || len(h.TPM) == 0 {
+		return nil
+	}
+	return KeepTPM(tx, instance, nil)
+}
+
+// InheritedTPM returns the TPM state that the next guest of a root volume must start with, or nil.
+func InheritedTPM(r store.Reader, v *model.Volume) []byte {
+	h := store.Inheritances.Get(r, v.Instance)
+	if h == nil || len(h.TPM) == 0 || store.Closed(h.TPM) || store.Instances.Get(r, v.Instance).RootVolume != v.ID {
+		return nil
+	}
+	return h.TPM
+}

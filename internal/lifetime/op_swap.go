@@ -1,0 +1,97 @@
+package lifetime
+
+import (
+	"fmt"
+	"slices"
+)
+
+// swapVolume restores one disk of an instance by hand, as EC2's manual describes it, and leaves the instance stopped. With
+// "early", the old volume is deleted before the new one is attached.
+func (o *Owner) swapVolume(args []string) func() {
+	s, i := o.snapshotOfLiving(args[0])
+	device := rootDevice
+	if slices.Contains(args[1:], "data") {
+		device = dataDevices[0]
+	}
+	d, saved := i.disks[device], s.disks[device]
+	skipUnless(d != nil && saved.of == d && d.standsFor == nil) // a disk that a rollback created again has no ancestors
+
+	return func() {
+		var image struct {
+			Disks []struct {
+				Device   string `xml:"deviceName"`
+				Snapshot string `xml:"ebs>snapshotId"`
+			} `xml:"imagesSet>item>blockDeviceMapping>item"`
+		}
+		var made struct {
+			ID string `xml:"volumeId"`
+		}
+		o.must(o.w.EC2(o.ctx, "DescribeImages", &image, "ImageId.1", s.id))
+		for _, from := range image.Disks {
+			if from.Device == device {
+				o.must(o.w.EC2(o.ctx, "CreateVolume", &made, "AvailabilityZone", o.hostList()[0].Zone, "SnapshotId", from.Snapshot))
+			}
+		}
+
+		early := slices.Contains(args[1:], "early")
+		o.takeOut(i, d)
+		if early {
+			o.deleteVolume(d.volume)
+		}
+		o.putIn(i, made.ID, device)
+		if !early {
+			o.deleteVolume(d.volume)
+		}
+		d.volume, d.sizeGiB = made.ID, saved.sizeGiB
+		d.set(saved.data)
+	}
+}
+
+// tradeRoots lets two instances boot once from each other's root volume. Each must keep its TPM.
+func (o *Owner) tradeRoots(args []string) func() {
+	a, b := o.instanceIn(args[0]), o.instanceIn(args[1])
+	skipUnless(a != b && a.uefi && b.uefi)
+
+	trade := func() {
+		ofA, ofB := a.disks[rootDevice], b.disks[rootDevice]
+		o.takeOut(a, ofA)
+		o.takeOut(b, ofB)
+		o.putIn(a, ofB.volume, rootDevice)
+		o.putIn(b, ofA.volume, rootDevice)
+		a.disks[rootDevice], b.disks[rootDevice] = ofB, ofA
+	}
+	return func() {
+		trade()
+		o.change(a, running, "StartInstances")
+		o.change(b, running, "StartInstances")
+		o.settle()
+		o.check()
+		trade()
+	}
+}
+
+// takeOut stops an instance, and detaches a disk.
+func (o *Owner) takeOut(i *instance, d *disk) {
+	if i.memory = ""; i.state == running {
+		o.change(i, stopped, "StopInstances")
+	}
+	o.must(o.ec2("DetachVolume", "VolumeId", d.volume))
+}
+
+// putIn attaches a volume to a stopped instance, like one from its launch.
+func (o *Owner) putIn(i *instance, volume, device string) {
+	o.must(o.ec2("AttachVolume", "VolumeId", volume, "InstanceId", i.id, "Device", device))
+	o.must(o.ec2("ModifyInstanceAttribute", "InstanceId", i.id,
+		"BlockDeviceMapping.1.DeviceName", device, "BlockDeviceMapping.1.Ebs.DeleteOnTermination", "true"))
+}
+
+// deleteVolume waits until a volume's files are gone.
+func (o *Owner) deleteVolume(id string) {
+	o.must(o.ec2("DeleteVolume", "VolumeId", id))
+	o.await(func() string {
+		if l, err := o.list(); err != nil || l.volumes[id].State != "" {
+			return fmt.Sprintf("%s is not deleted (%v)", id, err)
+		}
+		return ""
+	})
+}
