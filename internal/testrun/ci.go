@@ -11,10 +11,18 @@ import (
 
 // everyRun are the long tests that CI never leaves out: a Debian guest whose cloud-init runs user data, a Terraform apply,
 // a launch in a browser, and the upgrade from the previous schema.
-var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema12"}
+var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema13"}
 
-// ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, however long the rest took.
+// ciCeiling is the age of a run by which its optional tests must have ended. A change of many packages needs a long time for
+// the race detector, and CI is killed at 90 minutes.
+const ciCeiling = 70 * time.Minute
+
+// ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, up to ciCeiling.
 func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Duration) error {
+	latest := time.Now().Add(ciCeiling)
+	for _, before := range r.report.stages.list {
+		latest = latest.Add(-before.wall)
+	}
 	if err := r.test(ctx, packages); err != nil {
 		return err
 	}
@@ -27,6 +35,7 @@ func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Durati
 	affected := r.catalog.affectedBy(changed, parseRules(selectionText))
 	order := rec.longestWaiting(r.catalog, commitNumber())
 	q := rec.ciQueue(order, r.catalog.required(changed), affected, limit)
+	q.latest = latest
 	err = errors.Join(r.drain(ctx, q), r.noteResults(r.catalog))
 
 	omitted := affected.where(func(t longTest) bool { return !slices.Contains(q.started, t) })

@@ -85,6 +85,7 @@ type queue struct {
 	// limit is the time for the batches that are not required; zero is unlimited. It counts from the start of the first.
 	limit    time.Duration
 	deadline time.Time
+	latest   time.Time // that the deadline can be; zero is any time
 }
 
 // next removes and returns the first batch that may start beside the running ones, without its tests that would end too late.
@@ -98,6 +99,9 @@ func (q *queue) next(now time.Time, running []*batch) *batch {
 		if q.limit > 0 && !b.required {
 			if q.deadline.IsZero() {
 				q.deadline = now.Add(q.limit)
+			}
+			if !q.latest.IsZero() && q.deadline.After(q.latest) {
+				q.deadline = q.latest
 			}
 			b.tests = q.record.fitting(b.tests, q.deadline.Sub(now))
 		}

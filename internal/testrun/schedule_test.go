@@ -63,6 +63,17 @@ func TestCISharesItsTime(t *testing.T) {
 	}
 }
 
+func TestALongCIRunDropsOptionalTests(t *testing.T) {
+	all := lettered("abr")
+	for latest, want := range map[int64]string{20: "r", 36: "r a", 70: "r a b"} {
+		q := passedIn(all, 5, 5, 30).ciQueue(all, lettered("r"), nil, 20*time.Minute)
+		q.latest = time.Unix(60*latest, 0)
+		if got := simulate(q); got != want {
+			t.Errorf("until minute %d: %s, want %s", latest, got, want)
+		}
+	}
+}
+
 func TestABatchIsCutToFit(t *testing.T) {
 	tests := lettered("abc")
 	for i := range tests {
