@@ -84,13 +84,13 @@ func (r *saver) noteChanges(v store.View, p *model.BackupPlan) {
 	}
 }
 
-// keepsNewTPM reports whether the state has taken over a TPM since an older view. The TPM's file may be deleted next.
+// keepsNewTPM reports whether the state may have taken over a TPM since an older view. The TPM's file may be deleted next.
 func keepsNewTPM(old, v store.View) bool {
 	if store.Inheritances.Same(old, v) {
 		return false
 	}
 	for h := range store.Inheritances.List(v) {
-		if before := store.Inheritances.Get(old, h.ID); len(h.TPM) > 0 && (before == nil || len(before.TPM) == 0) {
+		if len(h.TPM) > 0 {
 			return true
 		}
 	}

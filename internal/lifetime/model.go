@@ -18,6 +18,8 @@ type expected struct {
 	bucketSince time.Time
 	// hostReplaced is when a new host last took the name of an old one.
 	hostReplaced time.Time
+	// swapped is when a volume that no host knows yet last replaced another. Only the state has that change.
+	swapped time.Time
 }
 
 // The devices of an instance's disks.

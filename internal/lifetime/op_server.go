@@ -26,6 +26,7 @@ func (o *Owner) loseServer([]string) func() {
 	skipUnless(o.lastBackup != "")
 	status := o.backupStatus()
 	skipUnless(status.Saved.After(o.hostReplaced)) // otherwise the state has a host of the same name, which the owner must remove
+	skipUnless(status.Saved.After(o.swapped))
 	return func() { o.restoreServer(status, "") }
 }
 

@@ -3,6 +3,7 @@ package lifetime
 import (
 	"fmt"
 	"slices"
+	"time"
 )
 
 // swapVolume restores one disk of an instance by hand, as EC2's manual describes it, and leaves the instance stopped. With
@@ -42,7 +43,7 @@ func (o *Owner) swapVolume(args []string) func() {
 		if !early {
 			o.deleteVolume(d.volume)
 		}
-		d.volume, d.sizeGiB = made.ID, saved.sizeGiB
+		d.volume, d.sizeGiB, o.swapped = made.ID, saved.sizeGiB, time.Now()
 		d.set(saved.data)
 	}
 }
