@@ -60,6 +60,9 @@ func TestInventoryFindsTheLatestFile(t *testing.T) {
 			w.claims("host-1", func(v *FoundVolume) { v.Filled = time.Now() })
 			w.claims("host-2", func(v *FoundVolume) { v.Filled, v.Moves = time.Time{}, 5 })
 		}, "host-1"},
+		"it is being restored elsewhere": {true, func(w *world) {
+			w.claims("host-2", func(v *FoundVolume) { v.Filled, v.Made = time.Now(), false })
+		}, "host-2"},
 		"no restore runs": {false, func(w *world) { w.claims("host-2", moves(1, false)) }, "host-1"},
 		"no restore runs, but its host lacks it": {false, func(w *world) {
 			w.update(func(tx *store.Tx) error { return NoteAbsent(tx, "host-1", nil) })
@@ -73,6 +76,19 @@ func TestInventoryFindsTheLatestFile(t *testing.T) {
 				t.Errorf("the volume is %+v, want it on %s", v, c.want)
 			}
 		})
+	}
+}
+
+func TestALostVolumeReturnsOnlyIfItsFileIsComplete(t *testing.T) {
+	for loading, want := range map[bool]model.VolumeState{true: model.VolumeError, false: model.VolumeAvailable} {
+		w := restoredWorld(t, false)
+		found := FoundVolume{Volume: *w.volume("vol-a")}
+		found.Host, found.Loading, found.SnapshotID = "host-2", loading, "snap-deleted"
+		w.update(func(tx *store.Tx) error { return LoseContent(tx, w.volume("vol-a"), "its host was removed") })
+		w.update(func(tx *store.Tx) error { return TakeFound(tx, "host-2", Found{Volumes: []FoundVolume{found}}) })
+		if got := w.volume("vol-a").State; got != want {
+			t.Errorf("loading: %v: the volume is %s, want %s", loading, got, want)
+		}
 	}
 }
 

@@ -81,7 +81,8 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 // cannotLoad reports whether a host's file of a volume is incomplete, and the state does not have the snapshot with the rest.
 func cannotLoad(r store.Reader, found *model.Volume) bool {
 	row, s := store.Volumes.Get(r, found.ID), store.Snapshots.Get(r, found.SnapshotID)
-	return found.Loading && (row == nil || row.Filled.Before(found.Filled)) && (s == nil || !s.Usable())
+	unknown := row == nil || row.State == model.VolumeError || row.Filled.Before(found.Filled)
+	return found.Loading && unknown && (s == nil || !s.Usable())
 }
 
 // isLater reports whether a host's file of a volume is at least as recent as the one that the state knows.
@@ -90,7 +91,7 @@ func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model
 	switch own := slices.Contains(row.Hosts(), host); {
 	case row.Filled.After(found.Filled), row.Account != found.Account, own && row.State == model.VolumeDeleting:
 		return false
-	case row.Host == "":
+	case row.Host == "", found.Filled.After(row.Filled) && (row.Missing || restoreRuns(r)):
 		return true
 	case found.Moves < row.Moves, found.Moves == row.Moves && found.Copying && row.Host != host && !row.Missing:
 		return false
