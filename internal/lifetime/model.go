@@ -18,7 +18,7 @@ type expected struct {
 	bucketSince time.Time
 	// hostReplaced is when a new host last took the name of an old one.
 	hostReplaced time.Time
-	// swapped is when a volume that no host knows yet last replaced another. Only the state has that change.
+	// swapped is when a volume was last replaced by hand. Until the next start, only the state may know the volume or the TPM.
 	swapped time.Time
 }
 

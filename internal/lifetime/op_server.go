@@ -91,6 +91,7 @@ func (o *Owner) restoreServer(status backup.Status, lostHost string) {
 	saved := o.w.RestoreServer(status.Key, true)
 	if o.bucketSince.After(saved) {
 		o.objects = nil
+		defer func() { _ = o.s3(http.MethodDelete, "", "") }() // a save that began just before may have the empty bucket
 	}
 	maps.DeleteFunc(o.snapshots, func(_ string, s *snapshot) bool { return s.made.After(saved) })
 

@@ -68,6 +68,7 @@ func (o *Owner) tradeRoots(args []string) func() {
 		o.settle()
 		o.check()
 		trade()
+		o.swapped = time.Now()
 	}
 }
 

@@ -52,7 +52,10 @@ func Without(r store.Reader, m Machine) (items []Item) {
 	if h := store.Hosts.Get(r, m.Host); h != nil {
 		survives := Repositories(r, h.ID)
 		if h.Storage == "" {
-			items = volumeItems(r, volumesOn(r, h.ID), survives)
+			elsewhere := slices.DeleteFunc(unread(r, survives), func(v *model.Volume) bool {
+				return v.Holder() == h.ID || store.Snapshots.Get(r, v.SnapshotID).Repository != repositoryOf(h)
+			})
+			items = volumeItems(r, append(volumesOn(r, h.ID), elsewhere...), survives)
 		}
 		items = append(items, snapshotItems(r, repositoryOf(h), survives)...)
 	}
@@ -62,10 +65,30 @@ func Without(r store.Reader, m Machine) (items []Item) {
 	return items
 }
 
-// Missing returns the volumes whose files a host does not find, and their instances.
+// Missing returns the volumes whose files a host does not find, and their instances. It includes the volumes that can no longer
+// be created there, or from there, because the repository with their snapshot is gone.
 func Missing(r store.Reader, host string) []Item {
+	exist := Repositories(r, "")
 	missing := slices.DeleteFunc(volumesOn(r, host), func(v *model.Volume) bool { return !v.Missing })
-	return volumeItems(r, missing, Repositories(r, ""))
+	for _, v := range unread(r, exist) {
+		if !v.Missing && cmp.Or(v.Holder(), store.Snapshots.Get(r, v.SnapshotID).Host) == host {
+			missing = append(missing, v)
+		}
+	}
+	return volumeItems(r, missing, exist)
+}
+
+// unread returns the volumes whose only content is a snapshot outside some repositories.
+func unread(r store.Reader, repositories map[string]bool) (out []*model.Volume) {
+	for v := range store.Volumes.List(r) {
+		if !v.Loading || v.State == model.VolumeDeleting || Written(r, v) {
+			continue
+		}
+		if s := store.Snapshots.Get(r, v.SnapshotID); s != nil && s.Repository != "" && !repositories[s.Repository] {
+			out = append(out, v)
+		}
+	}
+	return out
 }
 
 // Written reports whether a volume's file may hold something that cannot be created again from its image or snapshot. A host

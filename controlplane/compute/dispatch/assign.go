@@ -156,7 +156,8 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
 		out.SnapshotKey = plainKey(s)
-		out.SnapshotVariables = v.Attachment != "" && s.Account == v.Account && a.uefiRootOf(v) // a root from a launch has no attachment
+		own := s.Account == v.Account || slices.Contains(v.Ancestors, s.Volume) // a deleted snapshot has no account
+		out.SnapshotVariables = v.Attachment != "" && own && a.uefiRootOf(v)    // a root from a launch has no attachment
 		out.SecureBoot = out.SnapshotVariables && slices.Contains(store.Instances.Get(a.r, v.Instance).Firmware, model.FirmwareSecureBoot)
 		out.SnapshotAt = a.peerWith(v, s)
 	}

@@ -20,6 +20,9 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		if item.Lost() {
 			lacks[item.Instance] = item.ID
 		}
+		if err := countAsOn(tx, item, host); err != nil {
+			return err
+		}
 	}
 
 	items = slices.DeleteFunc(slices.Clone(items), copies.Item.Lost)
@@ -51,6 +54,17 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 		}
 	}
 	return nil
+}
+
+// countAsOn assigns a volume that had only a snapshot on a host to that host, so that it is restored or lost like the others.
+func countAsOn(tx *store.Tx, item copies.Item, host string) error {
+	v := store.Volumes.Get(tx, item.ID)
+	if item.Kind != copies.Volume || v.Holder() == host {
+		return nil
+	}
+	next := *v
+	next.Host, next.From, next.Leftovers = host, "", slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
+	return store.Volumes.Put(tx, &next)
 }
 
 // endWithoutDisk ends an instance's boot on a host that has lost its root volume. The saved memory was beside that volume.

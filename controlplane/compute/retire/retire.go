@@ -64,7 +64,8 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 	}
 
 	for _, item := range copies.Without(r, copies.Machine{Host: h.ID}) {
-		if item.Kind == copies.Snapshot {
+		v := store.Volumes.Get(r, item.ID)
+		if item.Kind == copies.Snapshot || v != nil && v.Holder() != h.ID && keptForAVolume(r, store.Snapshots.Get(r, v.SnapshotID)) {
 			s.Snapshots++
 		}
 	}
