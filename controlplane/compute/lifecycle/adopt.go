@@ -181,7 +181,7 @@ func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
 	case Obsolete(row, s.Host, v.Filled):
 		return notAdopted(s, "its volume %s has since been restored from a backup; end the guest instead", v.ID)
 	default:
-		row = withFile(row, s.Host, v)
+		row = withFile(tx, row, s.Host, v)
 	}
 	if err := errorsOf(store.Volumes.Put(tx, row), attachFound(tx, v)); err != nil {
 		return err

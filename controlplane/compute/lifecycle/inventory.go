@@ -88,8 +88,9 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 	}
 
 	terminated := f.DiskDeleted && f.Cause == model.EndAsked
+	runsThere := b != nil && b.Host == host && b.Phase < model.PhaseEnded
 	switch {
-	case f.Epoch <= i.Epoch && !same, restoredSince(tx, i, host, f):
+	case f.Epoch <= i.Epoch && !same, !runsThere && restoredSince(tx, i, host, f):
 		return nil
 	case same && !terminated && (f.Cause != model.EndMoved || b.Phase >= model.PhaseEnded):
 		return detachUnused(tx, f) // the host's reports do the rest

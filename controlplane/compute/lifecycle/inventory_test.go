@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -89,6 +90,31 @@ func TestALostVolumeReturnsOnlyIfItsFileIsComplete(t *testing.T) {
 		if got := w.volume("vol-a").State; got != want {
 			t.Errorf("loading: %v: the volume is %s, want %s", loading, got, want)
 		}
+	}
+}
+
+// The guest was stopped after the state was saved, and its volumes were moved. Their new host reports first.
+func TestAHostEndsItsBootWithoutTheVolumes(t *testing.T) {
+	w := restoredWorld(t, true)
+	w.running("b", nil)
+	found := FoundVolume{Volume: *w.volume("vol-b")}
+	found.Host, found.Made, found.Moves, found.Filled = "host-2", true, 1, time.Now()
+	w.update(func(tx *store.Tx) error {
+		return errorsOf(TakeFound(tx, "host-2", Found{Instance: "b", Volumes: []FoundVolume{found}}),
+			TakeFound(tx, "host-1", Found{Instance: "b", Epoch: 2, LastEpoch: 2, Cause: model.EndAsked}))
+	})
+	w.wantState("b", "stopped")
+}
+
+// The state was saved while host-1 was about to restore a volume, so host-1 creates it again before host-2 reports the real file.
+func TestAVolumeThatWasCreatedAgainIsDeleted(t *testing.T) {
+	w := restoredWorld(t, true)
+	unwritten := *w.volume("vol-a")
+	unwritten.Made, unwritten.Attachment = false, "attachment"
+	w.update(func(tx *store.Tx) error { return store.Volumes.Put(tx, &unwritten) })
+	w.claims("host-2", func(v *FoundVolume) { v.Made, v.Moves = true, 1 })
+	if v := w.volume("vol-a"); v.Host != "host-2" || !slices.Equal(v.Leftovers, []string{"host-1"}) {
+		t.Errorf("the volume is %+v", v)
 	}
 }
 

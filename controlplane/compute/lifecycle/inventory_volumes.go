@@ -63,7 +63,7 @@ func takeVolume(tx *store.Tx, host string, f Found, found FoundVolume, i *model.
 	case !isLater(tx, host, f, found, row, i):
 		return nil
 	default:
-		row = withFile(row, host, &found.Volume)
+		row = withFile(tx, row, host, &found.Volume)
 	}
 	if err := store.Volumes.Put(tx, row); err != nil {
 		return err
@@ -105,10 +105,13 @@ func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model
 }
 
 // withFile returns a row with what a host knows of the volume's file.
-func withFile(row *model.Volume, host string, found *model.Volume) *model.Volume {
+func withFile(r store.Reader, row *model.Volume, host string, found *model.Volume) *model.Volume {
 	next := *row
 	next.Host, next.From, next.Moves, next.Missing, next.Fault = host, "", max(row.Moves, found.Moves), false, ""
 	next.Leftovers = slices.DeleteFunc(slices.Clone(row.Leftovers), func(h string) bool { return h == host })
+	if row.Host != "" && row.Host != host && !sameStorage(r, row.Host, host) && !copies.Written(r, row) {
+		next.Leftovers = append(next.Leftovers, row.Host) // it may have created the file anew, which a later restore would take
+	}
 	next.SizeGiB, next.Made, next.Loading = max(row.SizeGiB, found.SizeGiB), row.Made || found.Made, row.Loading && found.Loading
 	if found.Filled.After(row.Filled) || row.Host == "" {
 		next.SnapshotID, next.ImageDigest, next.Filled, next.Ancestors = found.SnapshotID, found.ImageDigest, found.Filled, found.Ancestors
