@@ -53,7 +53,7 @@ func (a *Agent) withProgress(v *agentpb.Volume) *agentpb.Volume {
 	return v
 }
 
-// setAsideObsolete renames the files of volumes that were restored on another host. They may be newer than the backup, and the
+// setAsideObsolete renames the files that volumes had before they were restored. They may be newer than the backup, and the
 // next move of the volume to this host would overwrite them.
 func (a *Agent) setAsideObsolete(ctx context.Context, volumes []string) error {
 	if a.cfg.Images == nil || a.cfg.Storage != "" { // on shared storage, the file is the restored one

@@ -148,6 +148,9 @@ func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agen
 			if update == nil {
 				continue
 			}
+			if err := a.setAsideObsolete(ctx, a.restoresBegunBy(update)); err != nil {
+				return err
+			}
 			changed, err := a.set.Apply(update)
 			for a.reserve.spend(err, err != nil && makesRoom(update)) {
 				changed, err = a.set.Apply(update)

@@ -14,6 +14,22 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
+// restoresBegunBy returns the volumes that an update newly asks this host to restore. Any file that the host has of them is
+// stale, for example that of a failed migration, and must not be taken for the restored volume.
+func (a *Agent) restoresBegunBy(update *agentpb.Update) (volumes []string) {
+	for _, item := range update.Put {
+		v := item.GetVolume()
+		if !v.GetRestored() || v.Exists || v.Deleted || v.Incoming || v.From != nil || v.Label == nil {
+			continue
+		}
+		had := a.set.Volume(v.Id)
+		if had == nil || had.Deleted || had.Incoming || had.Label != nil && had.Label.Filled != v.Label.Filled {
+			volumes = append(volumes, v.Id)
+		}
+	}
+	return volumes
+}
+
 // restoreFirmware gives a volume that is being restored, or that has replaced a root volume, the files that its snapshot carries.
 // They are written before the volume's disk exists, so they never replace what a guest has written.
 func (s *snapshots) restoreFirmware(ctx context.Context, want *agentpb.Volume) error {

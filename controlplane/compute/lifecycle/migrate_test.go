@@ -138,6 +138,19 @@ func TestMigrationFails(t *testing.T) {
 	}
 }
 
+func TestAFailedMigrationIsReleasedWithALaterOne(t *testing.T) {
+	w := movers(t)
+	for _, epoch := range []int64{2, 3} {
+		_, err := w.migrate("host-2")
+		w.must(err)
+		w.must(w.say("host-1", BootReport{Epoch: 1, Phase: model.PhaseRunning, Stays: epoch, Why: "no route"}))
+	}
+	w.must(w.say("host-2", BootReport{Epoch: 3, Phase: model.PhaseReleased}))
+	if b := store.Boots.Get(w.view(), model.BootID("i", 2)); b != nil && b.Phase != model.PhaseReleased || w.held("host-2") != 0 {
+		t.Errorf("the first attempt is %+v", b)
+	}
+}
+
 // TestMovedToNobody: a source that let go when the destination had let go too has lost the guest. It starts again
 // where its disk can be reached for sure; else the user hears why it does not.
 func TestMovedToNobody(t *testing.T) {

@@ -65,7 +65,23 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 	if err := reportBoot(tx, host, st); err != nil {
 		return err
 	}
-	return freeDevices(tx, host, st) // afterwards, because a restart keeps the devices
+	return errorsOf(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st)) // afterwards, because a restart keeps the devices
+}
+
+// releaseFailedMoves releases the earlier migrations to a host that has released a later boot. It never reports on them again.
+func releaseFailedMoves(tx *store.Tx, host string, st BootReport) error {
+	if st.Phase != model.PhaseReleased {
+		return nil
+	}
+	for _, b := range slices.Collect(store.Boots.By(tx, "instance", st.Instance)) {
+		if b.Host != host || b.Epoch >= st.Epoch || !b.Migrating() || b.Phase != model.PhaseEnded {
+			continue
+		}
+		if err := releaseBoot(tx, b); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func reportBoot(tx *store.Tx, host string, st BootReport) error {
