@@ -79,6 +79,11 @@ func (d *disk) now() data { return d.history[len(d.history)-1].data }
 // isBlank reports whether nothing was ever written to the disk.
 func (d *disk) isBlank() bool { return len(d.history) == 1 && d.now() == data{} }
 
+// everWritten reports whether the disk has had any data. Otherwise its volume may have no file.
+func (d *disk) everWritten() bool {
+	return slices.ContainsFunc(d.history, func(v version) bool { return v.data != data{} })
+}
+
 // original returns the first of the disks that stand for each other.
 func (d *disk) original() *disk {
 	if d.standsFor == nil {

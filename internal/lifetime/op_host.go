@@ -177,7 +177,7 @@ func (o *Owner) mislay(args []string) func() {
 			case !ok || d.isBlank():
 			case item.Lost():
 				o.detached[fmt.Sprintf("v%d-%s", len(o.Played), d.volume[len(d.volume)-4:])] = d
-			case !o.w.HasSetAside(d.volume):
+			case d.everWritten() && !o.w.HasSetAside(d.volume):
 				o.fail(NamesFirst, "the file of %s was newer than its snapshot, and was not set aside", d.volume)
 			}
 		}

@@ -23,6 +23,10 @@ type Adoption struct {
 
 func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Volume}, a.Disks...) }
 
+// unknownEpochs is how many epochs an instance skips if the state did not know it. Failed migrations may have used them, and a
+// host never runs an epoch twice.
+const unknownEpochs = 100
+
 // Adopt makes a stray guest an instance of the state, as it runs. What the state has of it
 // already stays and is joined to it. Notes say what could not be as it was.
 func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error) {
@@ -45,6 +49,8 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		if err := retireBoots(tx, i.ID, s.Epoch); err != nil {
 			return nil, err
 		}
+	} else {
+		i.LastEpoch = i.Epoch + unknownEpochs
 	}
 	i.DesiredAt = tx.Now()
 	if err := ForgetStray(tx, s.ID); err != nil { // its room and addresses are the instance's from here

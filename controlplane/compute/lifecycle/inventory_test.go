@@ -118,6 +118,20 @@ func TestAVolumeThatWasCreatedAgainIsDeleted(t *testing.T) {
 	}
 }
 
+func TestARestoredServerDoesNotGiveUpACopy(t *testing.T) {
+	for restoreRuns, want := range map[bool]string{true: "host-2", false: "host-1"} {
+		w := restoredWorld(t, restoreRuns)
+		copying := *w.volume("vol-a")
+		copying.Host, copying.From, copying.Made = "host-2", "host-1", true
+		w.update(func(tx *store.Tx) error {
+			return errorsOf(store.Volumes.Put(tx, &copying), ReportVolume(tx, "host-1", VolumeReport{ID: "vol-a", Missing: true}))
+		})
+		if got := w.volume("vol-a").Host; got != want {
+			t.Errorf("a restore runs: %v: the volume is to be on %s, want %s", restoreRuns, got, want)
+		}
+	}
+}
+
 func TestInventoryOfATerminatedInstance(t *testing.T) {
 	w := restoredWorld(t, true)
 	w.update(func(tx *store.Tx) error {

@@ -87,6 +87,9 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // the report is from before a restore
 		return nil
 	}
+	if v.From != "" && restoreRuns(tx) { // the copy may have ended after the state was saved, and its destination will say so
+		return nil
+	}
 	next := *v
 	next.Fault, next.Missing = clip(message), tx.Knows(13)
 	if v.From == "" {
