@@ -132,6 +132,23 @@ func TestARestoredServerDoesNotGiveUpACopy(t *testing.T) {
 	}
 }
 
+func TestTheVolumeOfAnInterruptedRollbackIsForgotten(t *testing.T) {
+	w := restoredWorld(t, true)
+	w.update(func(tx *store.Tx) error {
+		restored := model.Volume{ID: "vol-restored", Host: "host-2", State: model.VolumeAvailable, Restore: model.RestoreFetching}
+		unused, listed := restored, restored
+		unused.ID, unused.Tags = "vol-unused", model.Tags{model.TagOrigin: "vol-a"}
+		listed.ID, listed.Tags = "vol-listed", unused.Tags
+		return errorsOf(store.Volumes.Put(tx, &restored), store.Volumes.Put(tx, &unused), store.Volumes.Put(tx, &listed),
+			NoteAbsent(tx, "host-2", map[string]bool{listed.ID: true}))
+	})
+	for id, want := range map[string]bool{"vol-restored": true, "vol-listed": true, "vol-unused": false} {
+		if exists := w.volume(id) != nil; exists != want {
+			t.Errorf("%s exists: %v", id, exists)
+		}
+	}
+}
+
 func TestInventoryOfATerminatedInstance(t *testing.T) {
 	w := restoredWorld(t, true)
 	w.update(func(tx *store.Tx) error {

@@ -24,7 +24,16 @@ func Obsolete(row *model.Volume, host string, filled time.Time) bool {
 // NoteAbsent marks the volumes as missing that the state has on a host, and that the host does not list. Another host may have them.
 func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 	for _, v := range slices.Collect(store.Volumes.By(tx, "host", host)) {
-		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting || !copies.Written(tx, v) {
+		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting {
+			continue
+		}
+		if awaitsRollback(v) && restoreRuns(tx) { // the job is over, and its snapshot may be deleted
+			if err := store.Volumes.Delete(tx, v.ID); err != nil {
+				return err
+			}
+			continue
+		}
+		if !copies.Written(tx, v) {
 			continue
 		}
 		next := *v
@@ -34,6 +43,11 @@ func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
 		}
 	}
 	return nil
+}
+
+// awaitsRollback reports whether a rollback has created a volume, and is still reading its snapshot.
+func awaitsRollback(v *model.Volume) bool {
+	return v.Restore == model.RestoreFetching && v.Tags[model.TagOrigin] != "" && lastAttachmentChange(v).IsZero()
 }
 
 // forgetReplaced deletes the row of a missing volume if another volume has taken its place, as in a rollback.
