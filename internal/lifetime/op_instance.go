@@ -183,6 +183,7 @@ func (o *Owner) attach(args []string) func() {
 	i, d := o.instanceIn(args[0]), o.detached[args[1]]
 	free := slices.IndexFunc(dataDevices, func(device string) bool { return i.disks[device] == nil })
 	skipUnless(d != nil && free >= 0)
+	o.noteUnread(d)
 	return func() {
 		if o.worked(o.ec2("AttachVolume", "VolumeId", d.volume, "InstanceId", i.id, "Device", dataDevices[free])) {
 			i.disks[dataDevices[free]] = d
@@ -195,6 +196,7 @@ func (o *Owner) detach(args []string) func() {
 	i := o.instanceIn(args[0])
 	used := slices.IndexFunc(dataDevices, func(device string) bool { return i.disks[device] != nil })
 	skipUnless(used >= 0 && o.detached[args[1]] == nil && !o.hibernated(i))
+	o.noteUnread(i.disks[dataDevices[used]])
 	return func() {
 		if d := i.disks[dataDevices[used]]; o.worked(o.ec2("DetachVolume", "VolumeId", d.volume)) {
 			o.detached[args[1]] = d

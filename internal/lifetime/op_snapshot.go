@@ -157,7 +157,9 @@ func (o *Owner) returnTo(i *instance, m moment) {
 	rest := maps.Clone(i.disks)
 	for _, device := range slices.Sorted(maps.Keys(m.disks)) {
 		saved, found := m.disks[device], false
-		if have := sorted(rest); !slices.Contains(have, saved.of) { // the disk that it stands for may be attached again
+		if d := rest[device]; d != nil && d.original() == saved.of.original() {
+			saved.of = d
+		} else if have := sorted(rest); !slices.Contains(have, saved.of) { // the disk that it stands for may be attached again
 			if at := slices.IndexFunc(have, func(d *disk) bool { return d.original() == saved.of.original() }); at >= 0 {
 				saved.of = have[at]
 			}

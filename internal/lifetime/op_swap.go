@@ -72,6 +72,13 @@ func (o *Owner) tradeRoots(args []string) func() {
 	}
 }
 
+// noteUnread is called before a disk is attached or detached. If its volume is still only a snapshot, no host will know of that.
+func (o *Owner) noteUnread(d *disk) {
+	if o.isLoading(d) {
+		o.swapped = time.Now()
+	}
+}
+
 // takeOut stops an instance, and detaches a disk.
 func (o *Owner) takeOut(i *instance, d *disk) {
 	if i.memory = ""; i.state == running {
