@@ -149,6 +149,17 @@ func TestTheVolumeOfAnInterruptedRollbackIsForgotten(t *testing.T) {
 	}
 }
 
+func TestAStateFromTheMiddleOfALaunch(t *testing.T) {
+	w := restoredWorld(t, true)
+	creating := *w.volume("vol-a")
+	creating.State, creating.Made = model.VolumeCreating, false
+	w.update(func(tx *store.Tx) error { return store.Volumes.Put(tx, &creating) })
+	w.claims("host-1", func(v *FoundVolume) { v.Made = true })
+	if v := w.volume("vol-a"); v.State != model.VolumeInUse {
+		t.Errorf("the volume is %s", v.State)
+	}
+}
+
 func TestInventoryOfATerminatedInstance(t *testing.T) {
 	w := restoredWorld(t, true)
 	w.update(func(tx *store.Tx) error {

@@ -134,6 +134,9 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 	if !next.Loading || next.Restore.Blocks() {
 		next.Restore, next.Loaded = found.Restore, 0
 	}
+	if row.State == model.VolumeCreating && row.Instance != "" && found.Made { // its first guest may have ended since
+		next.State = model.VolumeInUse
+	}
 	if row.State == model.VolumeError || row.State == model.VolumeDeleting {
 		next.State, next.Instance, next.Device, next.Attachment = model.VolumeAvailable, "", "", ""
 	}
