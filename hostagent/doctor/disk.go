@@ -106,7 +106,12 @@ func (h *host) freeDisk(_ context.Context, cfg Config) Check {
 func (h *host) setAside(_ context.Context, cfg Config) Check {
 	c := Check{Name: "old disks", Status: Pass, Detail: "no disks were set aside by a restore"}
 	dir := filepath.Join(cmp.Or(cfg.StorageDir, cfg.DataDir), "volumes")
-	entries, _ := os.ReadDir(h.path(dir)) // a new host has none
+	entries, err := os.ReadDir(h.path(dir))
+	if err != nil && !errors.Is(err, os.ErrNotExist) { // a new host has no such directory
+		c.Status, c.Detail, c.Fix = Warn, "cannot look for old disks: "+err.Error(), "run `mica doctor` as root, and check the storage"
+		return c
+	}
+
 	var volumes []string
 	for _, e := range entries {
 		if volume, _, found := strings.Cut(e.Name(), ".qcow2.before-restore-"); found {

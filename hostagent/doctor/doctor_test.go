@@ -197,6 +197,10 @@ func TestDisksThatWereSetAside(t *testing.T) {
 	if c := h.setAside(t.Context(), cfg); c.Status != Warn || !strings.Contains(c.Detail, "of vol-2;") || !strings.Contains(c.Fix, "/disks/volumes/") {
 		t.Errorf("%+v", c)
 	}
+	add(t, h, "/unreadable/volumes", "a file")
+	if c := h.setAside(t.Context(), Config{DataDir: "/unreadable"}); c.Status != Warn {
+		t.Errorf("%+v", c)
+	}
 }
 
 func TestPorts(t *testing.T) {
