@@ -28,7 +28,7 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	case *agentpb.Command_ReadVariables:
 		reply.Data, err = a.readVariables(k.ReadVariables.InstanceId)
 	case *agentpb.Command_ReadTpm:
-		reply.Data, err = a.readTPM(k.ReadTpm.VolumeId)
+		reply.Data, err = a.tpmForDetach(ctx, k.ReadTpm.VolumeId)
 	case *agentpb.Command_OpenConsole:
 		err = a.openConsole(ctx, conn, k.OpenConsole)
 	case *agentpb.Command_OpenScreen:

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -27,6 +28,15 @@ func (a *Agent) readTPM(volume string) ([]byte, error) {
 		return nil, err
 	}
 	return tpms.TPMState(instance, path)
+}
+
+// tpmForDetach answers ReadTPM. If the volume's own file is missing too, the lack of a TPM's state proves nothing.
+func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error) {
+	state, err := a.readTPM(volume)
+	if want := a.set.Volume(volume); err == nil && state == nil && want.GetExists() && a.cfg.Images != nil {
+		_, err = a.describe(ctx, want)
+	}
+	return state, err
 }
 
 // inheritTPM gives a root volume the TPM of its instance: the state that the servers have kept, or else, if the volume has none
