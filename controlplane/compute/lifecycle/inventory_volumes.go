@@ -124,7 +124,7 @@ func withFile(r store.Reader, row *model.Volume, host string, found *model.Volum
 	next.Host, next.From, next.Moves, next.Missing, next.Fault = host, "", max(row.Moves, found.Moves), false, ""
 	next.Leftovers = slices.DeleteFunc(slices.Clone(row.Leftovers), func(h string) bool { return h == host })
 	if row.Host != "" && row.Host != host && !sameStorage(r, row.Host, host) && !copies.Written(r, row) {
-		next.Leftovers = append(next.Leftovers, row.Host) // it may have created the file anew, which a later restore would take
+		next.Leftovers = append(next.Leftovers, row.Host) // that host may have created a second file, and must delete it
 	}
 	next.SizeGiB, next.Made, next.Loading = max(row.SizeGiB, found.SizeGiB), row.Made || found.Made, row.Loading && found.Loading
 	if found.Filled.After(row.Filled) || row.Host == "" {
