@@ -103,6 +103,12 @@ func TPMHost(tx *store.Tx, i *model.Instance) *model.Host {
 	return holder
 }
 
+// TPMAwaitsRestore reports whether an instance's TPM state may be only in the snapshot from which its root volume is being restored.
+func TPMAwaitsRestore(r store.Reader, i *model.Instance) bool {
+	root := store.Volumes.Get(r, i.RootVolume)
+	return root != nil && root.Restore != "" && slices.Contains(i.Firmware, model.FirmwareTPM) && InheritedTPM(r, root) == nil
+}
+
 // KeepTPM stores the TPM state of an instance whose root volume is being detached.
 func KeepTPM(tx *store.Tx, instance string, state []byte) error {
 	return editInheritance(tx, instance, func(h *model.Inheritance) { h.TPM = state })

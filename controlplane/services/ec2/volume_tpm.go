@@ -50,7 +50,14 @@ func (a *API) fetchTPM(ctx context.Context, in *gen.DetachVolumeRequest) (any, e
 // keepTPM stores what fetchTPM has read. A rollback calls DetachVolume without it, because its new volume already has the TPM.
 func keepTPM(c *action.Call, i *model.Instance, v *model.Volume, force bool) error {
 	fetched, prepared := c.Prepared.(*fetchedTPM)
-	if !prepared || i.RootVolume != v.ID || lifecycle.TPMHost(c.Tx, i) == nil {
+	if !prepared || i.RootVolume != v.ID {
+		return nil
+	}
+	if !force && len(fetched.state) == 0 && lifecycle.TPMAwaitsRestore(c, i) {
+		return apierr.New("IncorrectState", "The TPM of instance '%s' is still in the snapshot from which volume '%s' is being restored. "+
+			"Try again when that has finished. With Force, the volume is detached and takes the TPM with it.", i.ID, v.ID)
+	}
+	if lifecycle.TPMHost(c.Tx, i) == nil {
 		return nil
 	}
 

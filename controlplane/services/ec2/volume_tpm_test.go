@@ -67,3 +67,18 @@ func TestARootIsDetachedWithoutItsHost(t *testing.T) {
 		c.wantVolume(root, "available")
 	}
 }
+
+func TestARootThatIsBeingRestoredStaysUntilItsHostHasTheTPM(t *testing.T) {
+	c := newCloud(t)
+	_, root, _ := c.stoppedWithTPM(model.FeatureTPMTransfer)
+	c.update(func(tx *store.Tx) error {
+		v := *store.Volumes.Get(tx, root)
+		v.Restore = model.RestoreFetching
+		return store.Volumes.Put(tx, &v)
+	})
+
+	c.hostAnswers("", nil)
+	c.fails("IncorrectState", "is being restored", "DetachVolume", "VolumeId", root)
+	c.hostAnswers("keys", nil)
+	ok[gen.VolumeAttachment](c, "DetachVolume", "VolumeId", root)
+}
