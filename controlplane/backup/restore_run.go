@@ -228,6 +228,9 @@ func (r *restorer) report(ctx context.Context) error {
 		return nil
 	}
 	err := r.update(ctx, "EndRestore", func(tx *store.Tx) error {
+		if err := loseUnreadable(tx); err != nil {
+			return err
+		}
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Restore.Ended = tx.Now() })
 	})
 	counts := []any{"volumes", p.Volumes, "instances", p.Instances, "images", p.Images, "buckets", p.Buckets}
