@@ -151,6 +151,7 @@ func (o *Owner) resize(args []string) func() {
 			GiB int `xml:"volumeSet>item>size"`
 		}
 		o.must(o.w.EC2(o.ctx, "DescribeVolumes", &out, "VolumeId.1", d.volume))
+		o.noteUnread(d)
 		if !o.worked(o.ec2("ModifyVolume", "VolumeId", d.volume, "Size", strconv.Itoa(out.GiB+1))) {
 			return
 		}

@@ -72,7 +72,7 @@ func (o *Owner) tradeRoots(args []string) func() {
 	}
 }
 
-// noteUnread is called before a disk is attached or detached. If its volume is still only a snapshot, no host will know of that.
+// noteUnread is called before a disk is attached, detached or resized. If its volume is still only a snapshot, no host will know of that.
 func (o *Owner) noteUnread(d *disk) {
 	if o.isLoading(d) {
 		o.swapped = time.Now()
