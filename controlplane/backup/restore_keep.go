@@ -2,10 +2,8 @@ package backup
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
-	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -42,19 +40,6 @@ func keepHosts(v store.View, o RestoreOptions) (steps []func(*store.Tx) error) {
 		}
 	}
 	return steps
-}
-
-// loseUnreadable ends a restore. It gives up the volumes that no kept host has, and whose snapshots cannot be read.
-func loseUnreadable(tx *store.Tx) error {
-	for _, v := range slices.Collect(store.Volumes.List(tx)) {
-		if s := store.Snapshots.Get(tx, v.SnapshotID); v.Host != "" || !v.Loading || s != nil && s.Usable() {
-			continue
-		}
-		if err := lifecycle.LoseContent(tx, v, "no host has it, and its snapshot "+v.SnapshotID+" is damaged or was deleted"); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // isKept reports whether a host is from before the restore.

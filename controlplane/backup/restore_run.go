@@ -228,7 +228,7 @@ func (r *restorer) report(ctx context.Context) error {
 		return nil
 	}
 	err := r.update(ctx, "EndRestore", func(tx *store.Tx) error {
-		if err := loseUnreadable(tx); err != nil {
+		if err := lifecycle.LoseUnreadable(tx); err != nil {
 			return err
 		}
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) { p.Restore.Ended = tx.Now() })

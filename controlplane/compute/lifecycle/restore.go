@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -83,6 +84,21 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	lost.Missing = false
 	lost.Host, lost.From, lost.Leftovers, lost.Made, lost.Loading, lost.Restore = "", "", nil, false, false, ""
 	return store.Volumes.Put(tx, &lost)
+}
+
+// LoseUnreadable gives up the volumes that no guest has used, and whose snapshots cannot be read. It must wait until the kept
+// hosts have reported, because they may have loaded such a volume since the state was saved.
+func LoseUnreadable(tx *store.Tx) error {
+	for _, v := range slices.Collect(store.Volumes.List(tx)) {
+		s := store.Snapshots.Get(tx, v.SnapshotID)
+		if !v.Loading || s != nil && s.Usable() || v.State == model.VolumeDeleting || copies.Written(tx, v) || inGuest(tx, v.Instance) {
+			continue
+		}
+		if err := LoseContent(tx, v, "it was never read from its snapshot "+v.SnapshotID+", which is damaged or was deleted"); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ForgetHost removes a host of the cloud that a backup was made of, after its guests and volumes were dealt with. It is
