@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/snapshot"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/longlock"
 	"github.com/micacloud/mica/internal/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -21,9 +22,9 @@ import (
 // snapshots makes the snapshots that this host is to make, and removes what was deleted.
 type snapshots struct {
 	a     *Agent
-	maker *snapshot.Maker // nil on a simulated host
-	moves sync.RWMutex    // is held for writing while the repository moves
-	place *snapshot.Place // of the repository; a simulated host has one for what users send
+	maker *snapshot.Maker  // nil on a simulated host
+	moves longlock.RWMutex // is held for writing while the repository moves
+	place *snapshot.Place  // of the repository; a simulated host has one for what users send
 	loop  *loop.Loop[string]
 
 	mu sync.Mutex

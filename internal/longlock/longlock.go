@@ -1,4 +1,4 @@
-// Package longlock has a mutex for holders that wait for a disk or for another machine.
+// Package longlock has mutexes for holders that wait for a disk or for another machine.
 package longlock
 
 import "sync"
