@@ -104,7 +104,7 @@ func (o *Owner) checkSnapshots(l listed) {
 		}
 	}
 	for _, s := range l.snapshots {
-		if s.State == "completed" && !usable[s.ID] && !o.w.Stores(s.ID) {
+		if s.State == "completed" && !usable[s.ID] && !o.w.Stores(s.ID) && slices.Contains(o.look().snapshots, s) { // it may have just expired
 			o.fail(Usable, "%s of %s is listed as completed, but no repository has it", s.ID, s.Volume)
 		}
 		usable[s.ID] = usable[s.ID] || s.State == "completed"

@@ -36,7 +36,7 @@ func (o *Owner) migrate(args []string) func() {
 	o.awaitLoaded(i)
 
 	return func() {
-		fromFull := o.step.Fault == Full && o.machine(o.step.Machine) == from
+		fromFull := o.step.Fault == Full && o.machine(o.step.Machine) == from && o.loadingDisk(i) == nil // loading needs space
 		err := o.admin("POST /v1/instances/" + i.id + "/migrate")
 		if fromFull {
 			o.must(err)
@@ -59,13 +59,24 @@ func (o *Owner) migrate(args []string) func() {
 // awaitLoaded waits until a running instance's volumes no longer need their snapshots, which a migration requires.
 func (o *Owner) awaitLoaded(i *instance) {
 	o.await(func() string {
-		for _, d := range i.disks {
-			if i.state == running && o.isLoading(d) {
-				return d.volume + " is loading"
-			}
+		if i.state != running {
+			return ""
+		}
+		if d := o.loadingDisk(i); d != nil {
+			return d.volume + " is loading"
 		}
 		return ""
 	})
+}
+
+// loadingDisk returns a disk of an instance that isLoading, or nil.
+func (o *Owner) loadingDisk(i *instance) *disk {
+	for _, d := range i.disks {
+		if o.isLoading(d) {
+			return d
+		}
+	}
+	return nil
 }
 
 // isLoading reports whether a disk's volume still needs its snapshot.
