@@ -136,7 +136,7 @@ func (p *RestorePlan) noteSnapshots(tx *store.Tx) error {
 				s.Repository = p.Repository
 			}
 			// Damage that the original cloud found stands unless the plan has read the snapshot.
-			if s.State == model.SnapshotCompleted && (damage != "" || used[s.ID]) {
+			if mustBeReadable(tx, s) && (damage != "" || used[s.ID]) {
 				s.Damage = damage
 			}
 			if s.Busy() && store.Hosts.Get(tx, s.Host) == nil { // of a host that only a later state knows

@@ -176,14 +176,14 @@ func (x *planner) chooseState(ctx context.Context, states []backupkey.StateName)
 func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 	absent := 0
 	for s := range store.Snapshots.List(x.v) {
-		if _, done := x.damage[s.ID]; done || s.State != model.SnapshotCompleted || x.onAKeptHost(s) {
+		if _, done := x.damage[s.ID]; done || !mustBeReadable(x.v, s) || x.onAKeptHost(s) {
 			continue
 		}
 		damage, err := x.inspect(ctx, s, true)
 		if err != nil {
 			return err
 		}
-		if damage != "" && !isBackupSnapshot(s) {
+		if damage != "" && s.State == model.SnapshotCompleted && !isBackupSnapshot(s) {
 			absent++
 		}
 	}
@@ -200,6 +200,11 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// mustBeReadable reports whether a snapshot is completed, or is deleted while a volume still needs it.
+func mustBeReadable(r store.Reader, s *model.Snapshot) bool {
+	return s.State == model.SnapshotCompleted || s.State == model.SnapshotDeleted && store.Volumes.First(r, "loading", s.ID) != nil
 }
 
 // onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.

@@ -28,7 +28,7 @@ func (x *planner) inspect(ctx context.Context, s *model.Snapshot, quick bool) (d
 	if err != nil {
 		return "", err
 	}
-	if x.later != nil && out.Damage == "" {
+	if x.later != nil && out.Damage == "" && s.State != model.SnapshotDeleted {
 		if now := store.Snapshots.Get(x.later, s.ID); now != nil && now.State == model.SnapshotDeleted {
 			out.Damage = "it has expired"
 		}

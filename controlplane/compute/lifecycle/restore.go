@@ -91,7 +91,8 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 func LoseUnreadable(tx *store.Tx) error {
 	for _, v := range slices.Collect(store.Volumes.List(tx)) {
 		s := store.Snapshots.Get(tx, v.SnapshotID)
-		if !v.Loading || s != nil && s.Usable() || v.State == model.VolumeDeleting || copies.Written(tx, v) || inGuest(tx, v.Instance) {
+		readable := s != nil && s.State != model.SnapshotError && s.Damage == "" // a deleted snapshot stays for its volumes
+		if !v.Loading || readable || v.State == model.VolumeDeleting || copies.Written(tx, v) || inGuest(tx, v.Instance) {
 			continue
 		}
 		if err := LoseContent(tx, v, "it was never read from its snapshot "+v.SnapshotID+", which is damaged or was deleted"); err != nil {
