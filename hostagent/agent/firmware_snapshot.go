@@ -15,19 +15,23 @@ import (
 )
 
 // firmwareOf returns the UEFI variables and the TPM state that belong to a volume now, for its snapshot.
-func (s *snapshots) firmwareOf(volume string) (map[string][]byte, error) {
-	files := map[string][]byte{}
+func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][]byte, error) {
+	var flash []byte
+	want := s.a.set.Volume(volume)
 	path, _, err := s.a.cfg.Images.Variables(volume)
 	if err == nil {
-		files[imagestore.FileVariables], err = os.ReadFile(path)
+		flash, err = os.ReadFile(path)
+	} else if errors.Is(err, imagestore.ErrNotFound) {
+		flash, err = s.inheritedVariables(ctx, want)
 	}
-	switch {
-	case err != nil && !errors.Is(err, imagestore.ErrNotFound):
+	if err != nil || flash == nil && len(want.GetTpm()) == 0 { // only the root volumes of UEFI guests have either
 		return nil, err
-	case err != nil && len(s.a.set.Volume(volume).GetTpm()) == 0: // only the root volumes of UEFI guests have either
-		return nil, nil
 	}
 
+	files := map[string][]byte{}
+	if flash != nil {
+		files[imagestore.FileVariables] = flash
+	}
 	state, err := s.a.readTPM(volume)
 	if state != nil {
 		files[imagestore.FileTPM] = state
@@ -50,18 +54,27 @@ func (a *Agent) variablesForImage(want *agentpb.Snapshot) ([]byte, error) {
 	return data, nil
 }
 
-// takeVariables gives a root volume that has replaced another the UEFI variables that its snapshot carries, because the
-// system on it may need its boot entry. It reports false if there are none that fit the guest's firmware.
+// takeVariables stores a volume's inheritedVariables, and reports whether it has any.
 func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (found bool, err error) {
+	flash, err := s.inheritedVariables(ctx, want)
+	if flash == nil {
+		return false, err
+	}
+	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
+}
+
+// inheritedVariables returns the UEFI variables in the snapshot of a root volume that has replaced another, because the system
+// on it may need its boot entry. It returns nil if there are none that fit the guest's firmware.
+func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume) ([]byte, error) {
 	if !want.GetSnapshotVariables() || want.Incoming || s.place == nil {
-		return false, nil
+		return nil, nil
 	}
 	files, err := s.filesOf(ctx, want)
 	if !want.Loading && (errors.Is(err, repository.ErrNotFound) || errors.Is(err, os.ErrNotExist)) { // the snapshot was deleted
-		return false, nil
+		return nil, nil
 	}
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 
 	secure := want.SecureBoot || slices.Contains(s.a.set.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot) // older servers say only the latter
@@ -69,7 +82,7 @@ func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (fo
 	all, err := uefivars.ReadFlash(flash)
 	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })
 	if !fits || secure && !uefivars.HasPlatformKey(all) { // Secure Boot stays on
-		return false, nil
+		return nil, nil
 	}
-	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
+	return flash, nil
 }

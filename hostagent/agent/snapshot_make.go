@@ -214,7 +214,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
-	files, err := s.firmwareOf(want.VolumeId)
+	files, err := s.firmwareOf(ctx, want.VolumeId)
 	if err != nil {
 		return nil, err
 	}

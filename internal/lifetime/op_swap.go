@@ -7,7 +7,7 @@ import (
 )
 
 // swapVolume restores one disk of an instance by hand, as EC2's manual describes it, and leaves the instance stopped. With
-// "early", the old volume is deleted before the new one is attached.
+// "early", the old volume is deleted before the new one is attached. With "backed-up", a backup gives the new one a file first.
 func (o *Owner) swapVolume(args []string) func() {
 	s, i := o.snapshotOfLiving(args[0])
 	device := rootDevice
@@ -34,6 +34,9 @@ func (o *Owner) swapVolume(args []string) func() {
 			}
 		}
 
+		if slices.Contains(args[1:], "backed-up") {
+			o.backUp(nil)()
+		}
 		early := slices.Contains(args[1:], "early")
 		o.takeOut(i, d)
 		if early {

@@ -45,7 +45,7 @@ func init() { // the functions refer to the table
 		"launch-from":     {args: "SNAPSHOT NEW-INSTANCE", weight: 3, do: (*Owner).launchFrom},
 		"rollback":        {args: "SNAPSHOT", weight: 8, do: (*Owner).rollback},
 		"replace-root":    {args: "SNAPSHOT", weight: 2, do: (*Owner).replaceRoot},
-		"swap-volume":     {args: "SNAPSHOT", options: []string{"data", "early"}, weight: 3, calm: true, do: (*Owner).swapVolume},
+		"swap-volume":     {args: "SNAPSHOT", options: []string{"data", "early", "backed-up"}, weight: 3, calm: true, do: (*Owner).swapVolume},
 		"trade-roots":     {args: "INSTANCE INSTANCE", weight: 2, calm: true, do: (*Owner).tradeRoots},
 		"clone":           {args: "INSTANCE NEW-INSTANCE", weight: 3, do: (*Owner).clone},
 
