@@ -57,16 +57,16 @@ func (r *reports) volume(s *agentpb.VolumeStatus) {
 	}
 }
 
-// forgetVolume drops what is known of a volume when it is not assigned any more: one that comes back is
-// not said to be deleted.
 // loaded reports whether the latest status of a volume says that its file is complete.
 func (r *reports) loaded(id string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := r.volumes[id]
+	s := r.volumes["volume/"+id]
 	return s != nil && s.State == agentpb.VolumeStatus_CREATED && !s.Loading && !s.Missing && s.Impaired == ""
 }
 
+// forgetVolume drops what is known of a volume when it is not assigned any more: one that comes back is
+// not said to be deleted.
 func (r *reports) forgetVolume(id string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
