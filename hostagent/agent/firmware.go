@@ -150,6 +150,11 @@ func (a *Agent) variablesBeside(volume string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	return packVariables(flash)
+}
+
+// packVariables converts a variable store to EC2's form.
+func packVariables(flash []byte) ([]byte, error) {
 	all, err := uefivars.ReadFlash(flash)
 	if err != nil {
 		return nil, err

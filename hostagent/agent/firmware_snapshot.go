@@ -39,14 +39,18 @@ func (s *snapshots) firmwareOf(ctx context.Context, volume string) (map[string][
 	return files, err
 }
 
-// variablesForImage returns the UEFI variables of a snapshot's volume in EC2's form, if an image waits for them.
-func (a *Agent) variablesForImage(want *agentpb.Snapshot) ([]byte, error) {
+// variablesForImage returns the UEFI variables of a snapshot's volume in EC2's form, if an image waits for them. inherited
+// is the variable store that counts if the volume has none yet, or nil.
+func (a *Agent) variablesForImage(want *agentpb.Snapshot, inherited []byte) ([]byte, error) {
 	if !want.ReportVariables {
 		return nil, nil
 	}
 	data, err := a.variablesBeside(want.VolumeId)
 	if errors.Is(err, errNoVariables) { // no guest has booted from the volume
-		return nil, nil
+		if inherited == nil {
+			return nil, nil
+		}
+		data, err = packVariables(inherited)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("cannot copy the instance's UEFI variables into the image: %w", err)

@@ -218,7 +218,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	if err != nil {
 		return nil, err
 	}
-	variables, err := s.a.variablesForImage(want)
+	variables, err := s.a.variablesForImage(want, files[imagestore.FileVariables])
 	if err != nil {
 		return nil, err
 	}

@@ -155,7 +155,7 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		return s.upload(ctx, want)
 	}
 	if s.maker == nil {
-		variables, err := s.a.variablesForImage(want)
+		variables, err := s.a.variablesForImage(want, nil)
 		if err == nil {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: id, State: agentpb.SnapshotStatus_COMPLETED, UefiData: variables})
 		}
