@@ -108,6 +108,8 @@ func (m *Mica) launchWeb() string {
 	m.t.Helper()
 	image := m.ImportTiny()
 	m.must("CreateTags", "ResourceId.1", image, "Tag.1.Key", "mica:login-user", "Tag.1.Value", "pat")
+	image = member(m.must("CopyImage", "SourceImageId", image, "SourceRegion", Region, "Name", "copy"), "imageId") // it has that user, but no tag
+	m.until("<imageState>available<", "DescribeImages", "ImageId.1", image)
 	shared := member(m.must("DescribeSecurityGroups"), "groupId")
 	group := member(m.must("CreateSecurityGroup", "GroupName", "launch-web-1", "GroupDescription", "for web"), "groupId")
 	m.must("AuthorizeSecurityGroupIngress", "GroupId", group, "IpProtocol", "tcp", "FromPort", "8080", "ToPort", "8080", "CidrIp", "10.0.0.0/8")

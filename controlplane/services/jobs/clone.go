@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/services/relaunch"
@@ -19,9 +20,6 @@ import (
 	"github.com/micacloud/mica/internal/instancesnapshot"
 	"github.com/micacloud/mica/internal/ptr"
 )
-
-// tagLoginUser names the user for SSH. A clone has it as an instance tag, because its image may be deleted.
-const tagLoginUser = "mica:login-user"
 
 // clone is the plan and the record of a clone. It is stored as JSON.
 type clone struct {
@@ -80,7 +78,7 @@ func (s *service) clonePlan(c *action.Call, source, image, name string) (*job.Pl
 	}
 
 	// The source's image and groups stand in for those that do not exist yet.
-	calls := []call{{"RunInstances", p.request(c, i, cmp.Or(image, i.ImageID))}}
+	calls := []call{{"RunInstances", p.request(c, s.Env.Operator, i, cmp.Or(image, i.ImageID))}}
 	if image == "" {
 		plan.Steps = slices.Concat([]string{"snapshot", "await-snapshot"}, plan.Steps, []string{"delete-snapshot"})
 		calls = append(calls, p.imageCall("dry-run"), deregisterCall(i.ImageID))
@@ -110,7 +108,7 @@ func omissions(r store.Reader, i *model.Instance) (out []string) {
 }
 
 // request returns the clone's launch, with the source's groups.
-func (p *clone) request(r store.Reader, i *model.Instance, image string) *gen.RunInstancesRequest {
+func (p *clone) request(r store.Reader, operator string, i *model.Instance, image string) *gen.RunInstancesRequest {
 	in := relaunch.Request(r, i)
 	in.ImageId = &image
 	for n, id := range i.Interfaces {
@@ -124,8 +122,8 @@ func (p *clone) request(r store.Reader, i *model.Instance, image string) *gen.Ru
 
 	tags := userTags(i.Tags, model.TagDevices, model.TagExpiresAt) // the source keeps its devices, and its time may have passed
 	tags["Name"] = p.Name
-	if base := store.Images.Get(r, i.ImageID); base != nil && base.Account == i.Account && base.Tags[tagLoginUser] != "" {
-		tags[tagLoginUser] = cmp.Or(tags[tagLoginUser], base.Tags[tagLoginUser])
+	if user := publisher.User(r, operator, store.Images.Get(r, i.ImageID)); user != "" { // the clone's own image may be deleted
+		tags[model.TagLoginUser] = cmp.Or(tags[model.TagLoginUser], user)
 	}
 	in.TagSpecifications = tagSpec("instance", tags)
 	return in
@@ -184,7 +182,7 @@ func (p *clone) launch(r *job.Run) error {
 	if err != nil {
 		return err
 	}
-	in := p.request(r, source, p.Image)
+	in := p.request(r, r.Env.Operator, source, p.Image)
 	primary := in.NetworkInterfaces[0]
 	originals := groupsOfLaunch(r, source)
 	primary.Groups = slices.DeleteFunc(slices.Clone(primary.Groups), func(id string) bool {
