@@ -87,19 +87,21 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 }
 
 // LoseUnreadable gives up the volumes that no guest has used, and whose snapshots cannot be read. It must wait until the kept
-// hosts have reported, because they may have loaded such a volume since the state was saved.
-func LoseUnreadable(tx *store.Tx) error {
+// hosts have reported, because they may have loaded such a volume since the state was saved. It returns a line about each.
+func LoseUnreadable(tx *store.Tx) (lost []string, err error) {
 	for _, v := range slices.Collect(store.Volumes.List(tx)) {
 		s := store.Snapshots.Get(tx, v.SnapshotID)
 		readable := s != nil && s.State != model.SnapshotError && s.Damage == "" // a deleted snapshot stays for its volumes
 		if !v.Loading || readable || v.State == model.VolumeDeleting || copies.Written(tx, v) || inGuest(tx, v.Instance) {
 			continue
 		}
-		if err := LoseContent(tx, v, "it was never read from its snapshot "+v.SnapshotID+", which is damaged or was deleted"); err != nil {
-			return err
+		why := "it was never read from its snapshot " + v.SnapshotID + ", which is damaged or was deleted"
+		if err := LoseContent(tx, v, why); err != nil {
+			return nil, err
 		}
+		lost = append(lost, v.ID+" is lost: "+why)
 	}
-	return nil
+	return lost, nil
 }
 
 // ForgetHost removes a host of the cloud that a backup was made of, after its guests and volumes were dealt with. It is
