@@ -61,6 +61,34 @@ func TestRolledBackByAnEarlierRelease(t *testing.T) {
 	}
 }
 
+// The owner replaced the root volume by hand, kept the old one, and later rolled the instance back.
+func TestABackupWithSeveralVolumesOfADisk(t *testing.T) {
+	third := &model.Volume{ID: "third", Created: day(20), Filled: day(20), Ancestors: []string{"second", "first"}}
+	second := &model.Volume{ID: "second", Created: day(2), Filled: day(5), Ancestors: []string{"first"}}
+	r := stateWith(t, func(tx *store.Tx) (err error) {
+		for _, s := range []*model.Snapshot{
+			{ID: "first-in-use", Volume: "first", Backup: "a", Created: day(3)},
+			{ID: "second-unused", Volume: "second", Backup: "a", Created: day(4), Unused: true},
+			{ID: "second-in-use", Volume: "second", Backup: "b", Created: day(6)},
+			{ID: "first-kept", Volume: "first", Backup: "b", Created: day(7)},
+		} {
+			s.State = model.SnapshotCompleted
+			err = errors.Join(err, store.Snapshots.Put(tx, s))
+		}
+		return err
+	})
+
+	for _, v := range []*model.Volume{second, third} {
+		var got []string
+		for _, p := range Points(r, v) {
+			got = append(got, p.Snapshot.ID)
+		}
+		if want := []string{"second-in-use", "first-in-use"}; !slices.Equal(got, want) {
+			t.Errorf("%s can return to %v, want %v", v.ID, got, want)
+		}
+	}
+}
+
 func TestServersThatShareAStoreLoseNoBucket(t *testing.T) {
 	r := stateWith(t, func(tx *store.Tx) error {
 		return errors.Join(

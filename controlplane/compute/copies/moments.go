@@ -59,11 +59,28 @@ func Points(r store.Reader, v *model.Volume) (points []Point) {
 		add(store.Snapshots.Get(r, v.SnapshotID), filled)
 	}
 
-	for _, id := range append([]string{v.ID}, Ancestors(r, v)...) {
+	// One backup can contain several of the volumes: an old one that the owner has kept, or a new one that is not attached yet.
+	// The latest that was in use is the disk. An unused one lacks the TPM, and is the last resort.
+	ancestors := Ancestors(r, v)
+	var unused []*model.Snapshot
+	waited, taken := map[string]bool{}, map[string]bool{} // by backup
+	for _, id := range append([]string{v.ID}, ancestors...) {
 		for s := range store.Snapshots.By(r, "volume", id) {
-			if (id == v.ID || s.Created.Before(v.Created)) && (s.ID != v.SnapshotID || filled.IsZero()) {
-				add(s, s.Created)
+			inBackup := s.Backup != ""
+			switch {
+			case id != v.ID && (taken[s.Backup] || !s.Created.Before(v.Created) && !waited[s.Backup]):
+			case s.Unused && len(ancestors) > 0:
+				unused, waited[s.Backup] = append(unused, s), inBackup
+			default:
+				if taken[s.Backup] = inBackup; s.ID != v.SnapshotID || filled.IsZero() {
+					add(s, s.Created)
+				}
 			}
+		}
+	}
+	if len(points) == 0 {
+		for _, s := range unused {
+			add(s, s.Created)
 		}
 	}
 	return points

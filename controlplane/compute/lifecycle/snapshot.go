@@ -69,7 +69,7 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	}
 	s.ID, s.Volume, s.SizeGiB, s.Created = ids.New(ids.Snapshot), v.ID, v.SizeGiB, tx.Now()
 	s.State, s.Host, s.Repository, s.KMSKey = model.SnapshotPending, v.Host, h.Repository, v.KMSKey
-	s.Platform = platformOf(tx, v)
+	s.Platform, s.Unused = platformOf(tx, v), v.Instance == "" && v.Detached.IsZero() && v.Filled.IsZero()
 	if p := parentOf(tx, v, h.Repository); p != nil && !full {
 		s.Parent, s.Line, s.Key = p.ID, p.Line, p.Key
 	} else if s.Line = s.ID; v.KMSKey != "" {

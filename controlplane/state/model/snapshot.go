@@ -58,6 +58,8 @@ type Snapshot struct {
 	Import DiskImport `since:"3"`
 	// Platform is PlatformWindows for the root disk of a Windows instance or import. RegisterImage passes it on.
 	Platform string `since:"10"`
+	// Unused says that its volume had not yet been any instance's disk. It then has no TPM state and no UEFI variables.
+	Unused bool `since:"15"`
 
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
 	Backup string `since:"7"`

@@ -15,7 +15,7 @@ import (
 //
 // What is written is of the schema in force, which is the state's: a leader raises it when
 // all servers know more. See schemas.go.
-const Schema = 14
+const Schema = 15
 
 // Index finds rows by other keys than their own. A row without keys is not in the
 // index. Unique makes Put refuse a key that another row has.
