@@ -1,6 +1,7 @@
 package imagestore
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -38,6 +39,15 @@ func (s *Store) Variables(volume string) (path string, size int64, err error) {
 // CreateVariables gives a volume that is there UEFI variables, which begin as those in the file
 // template, and returns their path. It is idempotent: what is there already stays as it is.
 func (s *Store) CreateVariables(ctx context.Context, volume, template string) (string, error) {
+	flash, err := os.ReadFile(template)
+	if err != nil {
+		return "", err
+	}
+	return s.AddVariables(ctx, volume, flash)
+}
+
+// AddVariables is CreateVariables with the content of a variable store.
+func (s *Store) AddVariables(ctx context.Context, volume string, flash []byte) (string, error) {
 	path, err := s.volumePath(volume)
 	if err != nil {
 		return "", err
@@ -50,11 +60,6 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return path, err
 	}
-	from, err := os.Open(template)
-	if err != nil {
-		return "", err
-	}
-	defer from.Close()
 	crashpoint("create")
 	tmp, err := os.CreateTemp(s.volumeDir(), s.temp)
 	if err != nil {
@@ -62,7 +67,7 @@ func (s *Store) CreateVariables(ctx context.Context, volume, template string) (s
 	}
 	defer discard(tmp)
 	crashpoint("write")
-	if err := writeSparse(tmp, &contextReader{ctx, from}); err != nil {
+	if err := writeSparse(tmp, &contextReader{ctx, bytes.NewReader(flash)}); err != nil {
 		return "", full(s.volumeDir(), err)
 	}
 	err = commitNew(tmp, path, 0o600)

@@ -67,6 +67,19 @@ func (s *snapshots) takeVariables(ctx context.Context, want *agentpb.Volume) (fo
 	return true, s.a.cfg.Images.RestoreFirmware(want.Id, map[string][]byte{imagestore.FileVariables: flash})
 }
 
+// keepVariables stores the inheritedVariables of a volume that got its file before it became a root volume. Its snapshot may be
+// deleted before the first boot.
+func (s *snapshots) keepVariables(ctx context.Context, want *agentpb.Volume) error {
+	if _, _, err := s.a.cfg.Images.Variables(want.Id); !errors.Is(err, imagestore.ErrNotFound) {
+		return err
+	}
+	flash, err := s.inheritedVariables(ctx, want)
+	if flash != nil {
+		_, err = s.a.cfg.Images.AddVariables(ctx, want.Id, flash)
+	}
+	return err
+}
+
 // inheritedVariables returns the UEFI variables in the snapshot of a root volume that has replaced another, because the system
 // on it may need its boot entry. It returns nil if there are none that fit the guest's firmware.
 func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume) ([]byte, error) {

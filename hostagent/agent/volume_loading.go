@@ -258,6 +258,9 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	done := l.a.fetches.wait(ctx, "complete "+want.Id, func(ctx context.Context, _ string) error {
+		if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers let go of the snapshot
+			return err
+		}
 		passphrase, err := l.a.passphrase(ctx, want)
 		if err == nil && passphrase != "" {
 			return l.a.cfg.Images.Encrypted(string(passphrase)).Complete(ctx, want.Id)

@@ -397,7 +397,7 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	case want.Missing:
 		a.tellVolume(want, "")
 	}
-	return nil
+	return a.snapshots.keepVariables(ctx, want)
 }
 
 // grow makes the file of a volume as large as it is to be, unless a guest has it: then that is the
