@@ -42,6 +42,9 @@ func (s *Service) Progress() Progress {
 	out.From, out.Volumes, out.Instances, out.Images, out.ImagesLeft, out.Missing = x.From, x.Volumes, x.Instances, x.Images, len(x.ImagesLeft), x.Missing
 	out.Buckets, out.BucketsLeft = x.Buckets, len(x.BucketsLeft)
 	for _, volume := range restoring(v, model.RestoreUnchecked, model.RestoreClearing, model.RestoreLoading, model.RestoreFetching) {
+		if x.Running() && lifecycle.Unreadable(v, volume) { // the end of the restore deals with it
+			continue
+		}
 		if why := whyNotLoaded(v, volume); why != "" && !slices.Contains(out.Waiting, why) {
 			out.Waiting = append(out.Waiting, why)
 		}

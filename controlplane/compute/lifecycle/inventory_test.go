@@ -93,6 +93,29 @@ func TestALostVolumeReturnsOnlyIfItsFileIsComplete(t *testing.T) {
 	}
 }
 
+// The state was saved while a volume was being restored. Its owner has since deleted the snapshot, and no host has the file.
+func TestARestoreFromADeletedSnapshotEnds(t *testing.T) {
+	for _, hasBackup := range []bool{false, true} {
+		w := restoredWorld(t, true)
+		var lines []string
+		w.update(func(tx *store.Tx) (err error) {
+			v := &model.Volume{ID: "vol-x", Host: "host-1", State: model.VolumeAvailable, SnapshotID: "deleted", Loading: true, Restore: model.RestoreFetching}
+			err = errorsOf(store.Volumes.Put(tx, v), store.Snapshots.Put(tx, &model.Snapshot{ID: "deleted", Volume: v.ID, State: model.SnapshotCompleted, Damage: "gone"}))
+			if hasBackup {
+				err = errorsOf(err, store.Snapshots.Put(tx, &model.Snapshot{ID: "saved", Volume: v.ID, State: model.SnapshotCompleted, Backup: "backup-1"}))
+			}
+			if err == nil {
+				lines, err = LoseUnreadable(tx)
+			}
+			return err
+		})
+		v := w.volume("vol-x")
+		if len(lines) != 1 || (v.SnapshotID == "saved") != hasBackup || (v.State == model.VolumeError) == hasBackup {
+			t.Errorf("backup: %v: the volume is %+v, and the report says %q", hasBackup, v, lines)
+		}
+	}
+}
+
 // The guest was stopped after the state was saved, and its volumes were moved. Their new host reports first.
 func TestAHostEndsItsBootWithoutTheVolumes(t *testing.T) {
 	w := restoredWorld(t, true)

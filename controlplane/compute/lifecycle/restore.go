@@ -86,22 +86,32 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	return store.Volumes.Put(tx, &lost)
 }
 
-// LoseUnreadable gives up the volumes that no guest has used, and whose snapshots cannot be read. It must wait until the kept
-// hosts have reported, because they may have loaded such a volume since the state was saved. It returns a line about each.
-func LoseUnreadable(tx *store.Tx) (lost []string, err error) {
-	for _, v := range slices.Collect(store.Volumes.List(tx)) {
-		s := store.Snapshots.Get(tx, v.SnapshotID)
-		readable := s != nil && s.State != model.SnapshotError && s.Damage == "" // a deleted snapshot stays for its volumes
-		if !v.Loading || readable || v.State == model.VolumeDeleting || copies.Written(tx, v) || inGuest(tx, v.Instance) {
-			continue
-		}
+// Unreadable reports whether a volume is still only a snapshot that cannot be read.
+func Unreadable(r store.Reader, v *model.Volume) bool {
+	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot stays for its volumes
+	// A restore waits for a damaged backup, which the operator may repair.
+	readable := s != nil && s.State != model.SnapshotError && (s.Damage == "" || v.Restore != "" && s.Backup != "")
+	return v.Loading && !readable && v.State != model.VolumeDeleting && !copies.Written(r, v) && !inGuest(r, v.Instance)
+}
+
+// LoseUnreadable gives up the Unreadable volumes, or restores them from a backup if they were being restored already. It must wait
+// until the kept hosts have reported, because they may have loaded such a volume since the state was saved. It returns a line
+// about each volume.
+func LoseUnreadable(tx *store.Tx) (lines []string, err error) {
+	all := slices.DeleteFunc(slices.Collect(store.Volumes.List(tx)), func(v *model.Volume) bool { return !Unreadable(tx, v) })
+	backups := copies.Choose(tx, all, func(s *model.Snapshot) bool { return s.Usable() && s.Backup != "" })
+	for _, v := range all {
 		why := "it was never read from its snapshot " + v.SnapshotID + ", which is damaged or was deleted"
-		if err := LoseContent(tx, v, why); err != nil {
+		if s := backups[v.ID]; s != nil && v.Restore != "" {
+			lines, err = append(lines, fmt.Sprintf("%s returns to %s: %s", v.ID, s.Backup, why)), Revert(tx, v, s)
+		} else {
+			lines, err = append(lines, v.ID+" is lost: "+why), LoseContent(tx, v, why)
+		}
+		if err != nil {
 			return nil, err
 		}
-		lost = append(lost, v.ID+" is lost: "+why)
 	}
-	return lost, nil
+	return lines, nil
 }
 
 // ForgetHost removes a host of the cloud that a backup was made of, after its guests and volumes were dealt with. It is
