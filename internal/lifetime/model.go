@@ -97,6 +97,9 @@ func (d *disk) set(to data) { d.history = append(d.history, version{to, time.Now
 // at returns what the disk held at a time.
 func (d *disk) at(t time.Time) data {
 	found := d.history[0]
+	if d.standsFor != nil && t.Before(found.since) {
+		return d.standsFor.at(t)
+	}
 	for _, v := range d.history {
 		if !v.since.After(t) {
 			found = v
