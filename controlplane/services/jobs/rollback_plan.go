@@ -144,9 +144,11 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 
 	rest := attachedTo(c, i.ID)
 	for _, d := range s.disks {
+		saved := withAncestors(c, d.volume, d.origin)
 		origin := func(v *model.Volume) bool {
-			byHand := d.device != i.RootDevice && slices.Contains(v.Ancestors, d.volume) // such a replacement has no tag
-			return byHand || cmp.Or(v.Tags[model.TagOrigin], v.ID) == d.origin
+			first := cmp.Or(v.Tags[model.TagOrigin], v.ID)
+			byHand := slices.ContainsFunc(withAncestors(c, v.ID, first), func(id string) bool { return slices.Contains(saved, id) })
+			return first == d.origin || byHand && d.device != i.RootDevice // a replacement by hand has no tag
 		}
 		old := cmp.Or( // a detached volume and its replacement have the same origin, and both can be attached later
 			find(rest, func(v *model.Volume) bool { return origin(v) && v.Device == d.device }),
@@ -168,6 +170,17 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 	}
 	r.InPlace = lifecycle.State(c, i) == model.StateRunning && len(r.Swaps) == 1 && r.Swaps[0].Old.Device == i.RootDevice
 	return r, untouched
+}
+
+// withAncestors returns some volume IDs, and the ancestors of those volumes that exist.
+func withAncestors(r store.Reader, ids ...string) []string {
+	all := slices.Clone(ids)
+	for _, id := range ids {
+		if v := store.Volumes.Get(r, id); v != nil {
+			all = append(all, v.Ancestors...)
+		}
+	}
+	return all
 }
 
 // replacedRoot reports whether a volume has become the root through a replacement, and so holds the same disk as its predecessor.
