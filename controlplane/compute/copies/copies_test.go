@@ -63,21 +63,26 @@ func TestRolledBackByAnEarlierRelease(t *testing.T) {
 
 // The owner replaced the root volume by hand, kept the old one, and later rolled the instance back.
 func TestABackupWithSeveralVolumesOfADisk(t *testing.T) {
-	third := &model.Volume{ID: "third", Created: day(20), Filled: day(20), Ancestors: []string{"second", "first"}}
-	second := &model.Volume{ID: "second", Created: day(2), Filled: day(5), Ancestors: []string{"first"}}
+	owner, origin := model.Owned{Account: "1"}, model.Tags{model.TagOrigin: "first"}
+	third := &model.Volume{ID: "third", Owned: owner, Created: day(20), Filled: day(20), Ancestors: []string{"second", "first"}}
+	second := &model.Volume{ID: "second", Owned: owner, Created: day(2), Filled: day(5), Ancestors: []string{"first"}}
 	r := stateWith(t, func(tx *store.Tx) (err error) {
 		for _, s := range []*model.Snapshot{
 			{ID: "first-in-use", Volume: "first", Backup: "a", Created: day(3)},
 			{ID: "second-unused", Volume: "second", Backup: "a", Created: day(4), Unused: true},
-			{ID: "second-in-use", Volume: "second", Backup: "b", Created: day(6)},
+			{ID: "second-in-use", Volume: "second", Backup: "b", Created: day(6), Tags: origin},
 			{ID: "first-kept", Volume: "first", Backup: "b", Created: day(7)},
 		} {
-			s.State = model.SnapshotCompleted
+			s.Owned, s.State = owner, model.SnapshotCompleted
 			err = errors.Join(err, store.Snapshots.Put(tx, s))
 		}
 		return err
 	})
 
+	legacy := &model.Volume{ID: "legacy", Owned: owner, Created: day(20), Tags: origin}
+	if points := Points(r, legacy); len(points) == 0 || points[0].Snapshot.ID != "second-in-use" {
+		t.Errorf("a volume from an earlier release's rollback can return to %+v", points)
+	}
 	for _, v := range []*model.Volume{second, third} {
 		var got []string
 		for _, p := range Points(r, v) {

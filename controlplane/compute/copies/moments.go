@@ -26,13 +26,13 @@ func Ancestors(r store.Reader, v *model.Volume) []string {
 	}
 
 	// A backup's snapshot has the tags of its volume.
-	all := []string{origin}
+	var all []string
 	for s := range store.Snapshots.By(r, "account", v.Account) {
-		if s.Tags[model.TagOrigin] == origin && s.Volume != v.ID && !slices.Contains(all, s.Volume) {
+		if s.Tags[model.TagOrigin] == origin && s.Volume != v.ID && s.Volume != origin && !slices.Contains(all, s.Volume) {
 			all = append(all, s.Volume)
 		}
 	}
-	return all
+	return append(all, origin) // the oldest comes last
 }
 
 // legacyOrigin returns the tag of a volume that a rollback created before schema 13, which recorded nothing else.
