@@ -67,7 +67,20 @@ func (s *Service) Progress() Progress {
 	out.Waiting = slices.Concat(out.Waiting, s.waiting["files"], s.waiting["instances"], s.waiting["images"], s.waiting["buckets"])
 	s.mu.Unlock()
 	out.Done = out.VolumesLeft+out.InstancesLeft+out.ImagesLeft+out.BucketsLeft+out.HostsLeft == 0
+	if out.Done && x.Running() { // a client may ask before the leader has recorded them
+		out.Missing = slices.Concat(out.Missing, unreadable(v))
+	}
 	return out
+}
+
+// unreadable names the volumes that the end of a restore gives up, or returns to a backup.
+func unreadable(r store.Reader) (lines []string) {
+	for v := range store.Volumes.List(r) {
+		if lifecycle.Unreadable(r, v) {
+			lines = append(lines, fmt.Sprintf("%s: its snapshot %s is damaged or was deleted", describe(v), v.SnapshotID))
+		}
+	}
+	return lines
 }
 
 func whyNotLoaded(r store.Reader, v *model.Volume) string {

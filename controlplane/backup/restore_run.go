@@ -227,16 +227,15 @@ func (r *restorer) report(ctx context.Context) error {
 		r.said = summary(p.Waiting)
 		return nil
 	}
-	var lost []string
-	err := r.update(ctx, "EndRestore", func(tx *store.Tx) (err error) {
-		if lost, err = lifecycle.LoseUnreadable(tx); err != nil {
+	err := r.update(ctx, "EndRestore", func(tx *store.Tx) error {
+		lost, err := lifecycle.LoseUnreadable(tx)
+		if err != nil {
 			return err
 		}
 		return edit(tx, store.BackupPlans, model.BackupPlanID, func(p *model.BackupPlan) {
 			p.Restore.Ended, p.Restore.Missing = tx.Now(), slices.Concat(p.Restore.Missing, lost)
 		})
 	})
-	p.Missing = slices.Concat(p.Missing, lost)
 	counts := []any{"volumes", p.Volumes, "instances", p.Instances, "images", p.Images, "buckets", p.Buckets}
 	if err == nil && len(p.Missing) == 0 {
 		r.Log.Info("restore complete: all that was backed up is back", counts...)
