@@ -316,6 +316,12 @@ func (c *Cluster) askStatus(ctx context.Context, address string) (out PeerStatus
 // view is what Decide looks at.
 func (c *Cluster) view(n *consensus.Node) []Seen { return c.viewWith(n, &c.health) }
 
+// probedView asks the servers first. A server that has just become the leader has not heard from any of them yet.
+func (c *Cluster) probedView(ctx context.Context, n *consensus.Node) []Seen {
+	c.probe(ctx, n, &c.health)
+	return c.view(n)
+}
+
 // viewWith returns the servers, with what h has of them.
 func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 	status := n.Status()
@@ -399,8 +405,10 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 	} else if !m.Removed.IsZero() {
 		return nil
 	}
-	if why := unsafe(c.view(n), id); why != "" && !allow.Force {
-		return apierr.New("QuorumAtRisk", "%s stays: %s", id, why)
+	if !allow.Force {
+		if why := unsafe(c.probedView(ctx, n), id); why != "" {
+			return apierr.New("QuorumAtRisk", "%s stays: %s", id, why)
+		}
 	}
 	return c.shutOut(ctx, id, "operator")
 }

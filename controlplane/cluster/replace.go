@@ -149,7 +149,7 @@ func (c *Cluster) replace(ctx context.Context, in replacement) error {
 		if in.Old == c.ID() {
 			return apierr.New("ServerInUse", "%s is the leader of this cluster, so it has not lost its log", in.Old)
 		}
-		seen := c.view(n)
+		seen := c.probedView(ctx, n)
 		for _, s := range seen {
 			if s.ID == in.Old && s.Healthy {
 				return apierr.New("ServerInUse", "%s is still responding, so it is running elsewhere or stopped only a moment ago", in.Old)

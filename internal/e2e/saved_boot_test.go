@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -34,7 +33,7 @@ func withSavedDebian(t *testing.T, prefix string, flags ...string) savedDebian {
 	opt := realOptions(t, prefix, flags...)
 	saved := cachedDebianCloud(t)
 	opt.BeforeUp = func(data string) {
-		runProgram(t, "cp", "-a", saved, data)
+		runProgram(t, "cp", "-a", filepath.Join(saved, "data"), filepath.Join(saved, "data.key"), filepath.Dir(data))
 
 		// An overlay names its image by an absolute path.
 		images, _ := filepath.Glob(filepath.Join(data, "images", "*.qcow2"))
@@ -60,7 +59,7 @@ func (s savedDebian) run(args ...string) (id string) {
 	return id
 }
 
-// cachedDebianCloud returns the data directory of a stopped Mica that has the Debian image and its template.
+// cachedDebianCloud returns a directory with the data and the key file of a stopped Mica that has the Debian image and its template.
 func cachedDebianCloud(t *testing.T) string {
 	t.Helper()
 	image, err := os.Stat(guestimg.Debian(t))
@@ -71,18 +70,23 @@ func cachedDebianCloud(t *testing.T) string {
 	inputs := fmt.Sprintln(image.ModTime(), store.Schema, savedType, guestimg.Accel(t), runProgram(t, "qemu-system-x86_64", "--version"))
 	saved := filepath.Join(cache, fmt.Sprintf("saved-debian-%.8x", sha256.Sum256([]byte(inputs))))
 
-	if _, err := os.Stat(saved); err != nil && !t.Run("save a boot", func(t *testing.T) { saveDebianCloud(t, saved) }) {
+	if !hasKeyFile(saved) && !t.Run("save a boot", func(t *testing.T) { saveDebianCloud(t, saved) }) {
 		t.FailNow()
 	}
 	return saved
 }
 
+func hasKeyFile(saved string) bool {
+	_, err := os.Stat(filepath.Join(saved, "data.key"))
+	return err == nil
+}
+
 func saveDebianCloud(t *testing.T, saved string) {
 	m := real(t, "sav") // waits while another process uses this prefix to save the same boot
-	outdated, _ := filepath.Glob(filepath.Join(filepath.Dir(saved), "saved-debian-*"))
-	if slices.Contains(outdated, saved) {
+	if hasKeyFile(saved) {
 		return
 	}
+	outdated, _ := filepath.Glob(filepath.Join(filepath.Dir(saved), "saved-debian-*"))
 	for _, dir := range outdated {
 		if err := os.RemoveAll(dir); err != nil {
 			t.Fatal(err)
@@ -97,7 +101,8 @@ func saveDebianCloud(t *testing.T, saved string) {
 	}
 	m.Stop()
 
-	runProgram(t, "cp", "-a", filepath.Join(m.Dir, "data"), saved+".new")
+	runProgram(t, "mkdir", saved+".new")
+	runProgram(t, "cp", "-a", filepath.Join(m.Dir, "data"), filepath.Join(m.Dir, "data.key"), saved+".new")
 	runProgram(t, "sync", "--file-system", saved+".new")
 	if err := os.Rename(saved+".new", saved); err != nil {
 		t.Fatal(err)
