@@ -2,7 +2,6 @@ package imagestore
 
 import (
 	"cmp"
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
@@ -13,10 +12,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // maxDescriptor is the size of the largest OVF descriptor that is read. License texts make some a few hundred KiB.
 const maxDescriptor = 4 << 20
+
+// maxDescriptorElements is ten times what an appliance with hundreds of properties has.
+const maxDescriptorElements = 20_000
 
 // Appliance is what the descriptor of an OVA says about its machine.
 type Appliance struct {
@@ -113,7 +117,11 @@ const resourceDisk = "17"
 // parseDescriptor reads a descriptor with exactly one machine. encoding/xml expands no entities and opens nothing.
 func parseDescriptor(r io.Reader) (*descriptor, error) {
 	var e ovfEnvelope
-	if err := xml.NewDecoder(io.LimitReader(r, maxDescriptor)).Decode(&e); err != nil {
+	text, err := io.ReadAll(io.LimitReader(r, maxDescriptor))
+	if err == nil {
+		err = bounded.UnmarshalXML(text, maxDescriptorElements, &e)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("it is not valid XML of at most %d MiB (%.100s)", maxDescriptor>>20, err)
 	}
 	systems := e.all()

@@ -83,6 +83,9 @@ func BeginReset(tx *store.Tx, account string) error {
 	return store.Accounts.Put(tx, a)
 }
 
+// Blocked is the code of Refusal.
+const Blocked = "Blocked"
+
 // Refusal returns the error for a user of an account that is locked, or nil. Show it only after authentication.
 func Refusal(r store.Reader, account string) error {
 	a := store.Accounts.Get(r, account)
@@ -98,7 +101,7 @@ func Refusal(r store.Reader, account string) error {
 	case a.Suspension.Reason != "":
 		text += " Reason: " + a.Suspension.Reason
 	}
-	return apierr.WithStatus(http.StatusForbidden, "Blocked", "The account %s %s", account, text)
+	return apierr.WithStatus(http.StatusForbidden, Blocked, "The account %s %s", account, text)
 }
 
 // edit returns a copy of an account's row, unless the account's state cannot be changed. verb is for the message.

@@ -38,11 +38,14 @@ type cloud struct {
 	db      store.DB // with the ledger and the events, as in a server
 	config  services.Config
 	objects string // the store's directory
+	// do runs a request of a script.
+	do func(a tenant, request string) servicetest.Answer
 }
 
 func newCloud(t *testing.T) *cloud {
 	t.Parallel()
 	c := &cloud{t: t, objects: t.TempDir()}
+	c.do = func(a tenant, request string) servicetest.Answer { return a.Do("%s", request) }
 	c.Caller = servicetest.NewCaller(t, "ec2", func(cfg *services.Config) {
 		cfg.Objects, cfg.CheckTarget = objectstest.New(t, objects.Location{Dir: c.objects}), func(string, string) error { return nil }
 		cfg.EC2.ImageBuckets = map[string]string{"disks": t.TempDir()}
@@ -55,6 +58,7 @@ func newCloud(t *testing.T) *cloud {
 		h.Repository, h.Transfers, h.Features = "repository", true, []string{
 			model.FeatureBalancer, model.FeaturePrivateLink, model.FeatureVPCEndpoints, model.FeatureClientVPN, model.FeatureMirroring,
 			model.FeatureHostedZones, model.FeatureIPv6, model.FeatureSavedMemory, model.FeatureGuestAgent, model.FeatureGuestExec,
+			model.FeatureInstanceStore,
 		}
 		for n := range 30 { // enough to leave empty ones for Dedicated Hosts
 			h.ID = fmt.Sprintf("host-%d", n+1)
@@ -130,7 +134,7 @@ func (c *cloud) run(a tenant, file string) {
 		case line == "background":
 			c.background(a)
 		default:
-			answer := a.Do("%s", request)
+			answer := c.do(a, request)
 			for result := range strings.FieldsSeq(results) {
 				name, path, _ := strings.Cut(result, "=")
 				a.Vars[name] = answer.Get(path)

@@ -125,7 +125,8 @@ func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
 		return errors.Join(store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
 	}
 	fresh := &model.Account{
-		ID: a.ID, Name: a.Name, Alias: a.Alias, Created: a.Created, Limited: a.Limited, Suspension: a.Suspension, LastReset: tx.Now(),
+		ID: a.ID, Name: a.Name, Alias: a.Alias, Created: a.Created, Limited: a.Limited, QuotaSchema: a.QuotaSchema,
+		Suspension: a.Suspension, LastReset: tx.Now(),
 	}
 	return errors.Join(store.Accounts.Put(tx, fresh), r.EnsureAccount(tx, a.ID))
 }

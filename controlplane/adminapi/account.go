@@ -133,7 +133,7 @@ func makeAccount(tx *store.Tx, name string) (NewAccount, error) {
 		}
 		out.ID = fmt.Sprintf("%012d", n)
 	}
-	return out, store.Accounts.Put(tx, &model.Account{ID: out.ID, Name: name, Created: tx.Now(), Limited: true})
+	return out, store.Accounts.Put(tx, &model.Account{ID: out.ID, Name: name, Created: tx.Now(), Limited: true, QuotaSchema: store.Schema})
 }
 
 func validAccountName(s string) bool {

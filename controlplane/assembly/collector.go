@@ -27,6 +27,19 @@ func (c collector) Collect(to chan<- prometheus.Metric) {
 	gauge("log_committed_index", "Index of the latest log entry that this server knows to be committed.", float64(s.Commit))
 	gauge("log_applied_index", "Index of the latest log entry that this server has applied.", float64(s.Applied))
 	gauge("log_waiting_updates", "Updates queued on the leader.", float64(s.Waiting))
+	gauge("state_bytes", "Size of the rows of all accounts.", float64(store.AccountBytes(v, "")))
+
+	longest := c.node.LongestTransaction()
+	names, values = []string{"action"}, []string{longest.Action}
+	gauge("log_longest_transaction_seconds", "The longest time that one transaction has held the single writer, in the last 5 to 10 minutes.",
+		longest.Took.Seconds())
+
+	names = []string{"account"}
+	for a := range store.Accounts.List(v) {
+		values = []string{a.ID}
+		gauge("account_state_bytes", "Size of the account's rows, which the quota state-mib limits.", float64(store.AccountBytes(v, a.ID)))
+	}
+
 	const mib = 1 << 20
 	names = []string{"host", "host_id", "zone"}
 	for h := range store.Hosts.List(v) {

@@ -107,7 +107,7 @@ func (cl Cloud) createAccount(tx *store.Tx, c *model.Class, name string) (id str
 		}
 		id = fmt.Sprintf("%012d", n)
 	}
-	if err := store.Accounts.Put(tx, &model.Account{ID: id, Name: name, Created: tx.Now(), Limited: true}); err != nil {
+	if err := store.Accounts.Put(tx, &model.Account{ID: id, Name: name, Created: tx.Now(), Limited: true, QuotaSchema: store.Schema}); err != nil {
 		return "", err
 	}
 	if err := cl.EnsureAccount(tx, id); err != nil {

@@ -287,6 +287,9 @@ func (h *health) heard(id string, status PeerStatus, err error) {
 	defer h.mu.Unlock()
 	p := h.peers[id]
 	if p == nil {
+		if h.peers == nil {
+			h.peers = map[string]*heard{}
+		}
 		p = &heard{at: time.Now()}
 		h.peers[id] = p
 	}

@@ -21,7 +21,9 @@ import (
 
 // Config is what the console stands on.
 type Config struct {
-	API     http.Handler
+	API http.Handler
+	// Gate holds signed-in users to the API's limits. Nil sets no limits.
+	Gate    Gate
 	DB      store.DB
 	Regions []string
 	// Account is the operator's, whose root sees hosts. Operator dials the operator's socket.
@@ -81,12 +83,12 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"s3/{region}", c.signed(c.callS3))
 	mux.HandleFunc("POST "+prefix+"s3/{region}", c.signed(c.callS3))
 	mux.HandleFunc("POST "+prefix+"share/{region}", c.signed(c.shareObject))
-	mux.HandleFunc("POST "+prefix+"same/{region}/{service}", c.signed(c.sameAs))
-	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.planLaunch))
+	mux.HandleFunc("POST "+prefix+"same/{region}/{service}", c.signed(c.computing(c.sameAs)))
+	mux.HandleFunc("POST "+prefix+"plan/{region}", c.signed(c.computing(c.planLaunch)))
 	mux.HandleFunc("GET "+prefix+"catalog", c.signed(c.listCatalog))
 	mux.HandleFunc("POST "+prefix+"upload/{region}", c.signed(c.uploadImage))
-	mux.HandleFunc("POST "+prefix+"user-data", c.signed(checkUserData))
-	mux.HandleFunc("POST "+prefix+"user-data/password", c.signed(addPassword))
+	mux.HandleFunc("POST "+prefix+"user-data", c.signed(c.computing(checkUserData)))
+	mux.HandleFunc("POST "+prefix+"user-data/password", c.signed(c.computing(addPassword)))
 	mux.HandleFunc("GET "+prefix+"issuer", c.issuerOf)
 	mux.HandleFunc("GET "+prefix+"sessions", c.signed(c.listSessions))
 	mux.HandleFunc("DELETE "+prefix+"sessions/{id}", c.signed(c.endSession))
@@ -94,7 +96,7 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"webhook/{region}", c.signed(c.checkWebhook))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)
-	mux.HandleFunc("GET "+prefix+"reach/{region}", c.signed(c.whoReaches))
+	mux.HandleFunc("GET "+prefix+"reach/{region}", c.signed(c.computing(c.whoReaches)))
 	mux.HandleFunc("GET "+prefix+"starts/{id}", c.signed(c.lastStart))
 	mux.HandleFunc("GET "+prefix+"serial/{id}", c.signed(c.join(partSerial)))
 	mux.HandleFunc("GET "+prefix+"screen/{id}", c.signed(c.join(partScreen)))

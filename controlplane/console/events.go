@@ -37,9 +37,13 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s, out := of(r), http.NewResponseController(w)
-	if err := out.SetWriteDeadline(time.Time{}); err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
-		return
+	// A page that stops reading is disconnected, because its follower would keep every later version of the state in memory.
+	send := func(text string) bool {
+		err := out.SetWriteDeadline(time.Now().Add(stalled))
+		if err == nil {
+			_, err = io.WriteString(w, text)
+		}
+		return err == nil && out.Flush() == nil && out.SetWriteDeadline(time.Time{}) == nil
 	}
 	_ = out.SetReadDeadline(time.Time{})
 	w.Header().Set("Content-Type", "text/event-stream")
@@ -49,7 +53,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	beat := time.NewTicker(quiet)
 	defer beat.Stop()
 	follow := c.cfg.DB.Follow()
-	if _, err := io.WriteString(w, ": hello\n\n"); err != nil || out.Flush() != nil {
+	if !send(": hello\n\n") {
 		return
 	}
 	for {
@@ -57,7 +61,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 		wrote, known := follow.Next()
 		if n := newsOf(follow.View(), wrote, known, s.Account); n.Many || n.Rest || len(n.Instances) > 0 {
 			b, _ := json.Marshal(n) // it is made of texts
-			if _, err := fmt.Fprintf(w, "data: %s\n\n", b); err != nil || out.Flush() != nil {
+			if !send(fmt.Sprintf("data: %s\n\n", b)) {
 				return
 			}
 		}
@@ -65,7 +69,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 		case <-ctx.Done():
 			return
 		case <-beat.C:
-			if _, err := io.WriteString(w, ":\n\n"); err != nil || out.Flush() != nil {
+			if !send(":\n\n") {
 				return
 			}
 		case <-changed:
@@ -214,3 +218,6 @@ func (c *Console) lastStart(w http.ResponseWriter, r *http.Request) {
 	}
 	answer(w, out)
 }
+
+// stalled is how long a page may take to read one message.
+const stalled = 10 * time.Second

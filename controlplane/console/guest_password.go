@@ -13,6 +13,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/crypto/bcrypt"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // passwordConfig makes cloud-init set the password of the image's default user. cloud-init recognizes a hash by its
@@ -73,8 +75,12 @@ func withPassword(own, password string) (string, error) {
 
 // checkPasswordApplies refuses a cloud-config with which cloud-init would not set the console password.
 func checkPasswordApplies(own string) error {
-	var config map[string]any
-	if !strings.HasPrefix(strings.ToLower(strings.TrimSpace(own)), "#cloud-config") || yaml.Unmarshal([]byte(own), &config) != nil {
+	var (
+		root   yaml.Node
+		config map[string]any
+	)
+	if !strings.HasPrefix(strings.ToLower(strings.TrimSpace(own)), "#cloud-config") ||
+		yaml.Unmarshal([]byte(own), &root) != nil || bounded.CheckYAML(&root) != nil || root.Decode(&config) != nil {
 		return nil // the user data check reports invalid YAML
 	}
 	for _, key := range []string{"password", "chpasswd"} {

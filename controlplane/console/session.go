@@ -82,7 +82,9 @@ func (c *Console) signed(h http.HandlerFunc) http.HandlerFunc {
 			http.Error(w, "sign in first", http.StatusUnauthorized)
 			return
 		}
-		h(w, r.WithContext(context.WithValue(r.Context(), sessionKey{}, s)))
+		if c.admitted(w, r, s.Account) {
+			h(w, r.WithContext(context.WithValue(r.Context(), sessionKey{}, s)))
+		}
 	}
 }
 

@@ -3,7 +3,9 @@
 package services
 
 import (
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/acm"
+	"github.com/micacloud/mica/controlplane/services/admission"
 	"github.com/micacloud/mica/controlplane/services/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/budgets"
 	"github.com/micacloud/mica/controlplane/services/cloudtrail"
@@ -43,12 +45,14 @@ type Config struct {
 	ACM     acm.Config
 	// Logs stores log events. Hosts write to it too. If it is nil, no events are accepted.
 	Logs *logs.Writer
+	// Memory is how many bytes the server may use. Zero means that it is unknown.
+	Memory int64
 }
 
 // New installs all services.
 func New(c Config) *kit.Env {
 	regions := kit.Map(c.EC2.Regions, func(r ec2.Region) string { return r.Name })
-	return kit.Install(c.Env,
+	env := kit.Install(c.Env,
 		acm.With(c.ACM),
 		autoscaling.New,
 		budgets.With(regions, c.EC2.Quotas),
@@ -67,17 +71,23 @@ func New(c Config) *kit.Env {
 		instanceconnect.New,
 		jobs.New,
 		kms.New,
-		logs.With(c.Logs),
+		logs.With(c.Logs, regions, c.EC2.Quotas),
 		rbin.New,
 		route53.With(c.Route53, regions, c.EC2.Quotas),
 		s3.With(regions, c.EC2.Quotas),
 		s3.Control,
 		savingsplans.New,
 		secretsmanager.With(c.EC2.Quotas),
-		servicequotas.With(c.EC2.Quotas),
+		servicequotas.With(regions, c.EC2.Quotas),
 		sns.New,
 		ssm.With(c.EC2.Quotas, c.Logs),
 		sts.New,
 		tagging.New,
 	)
+	guard := &admission.Guard{Limits: quota.Limits{Cloud: c.EC2.Quotas}, Operator: c.Operator, Memory: c.Memory}
+	if len(regions) > 0 {
+		guard.Region = regions[0]
+	}
+	env.Registry.Guard(guard.Run)
+	return env
 }

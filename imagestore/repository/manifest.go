@@ -100,8 +100,8 @@ func decodePiece(b []byte) (*piece, error) {
 		if len(b) < 1 || len(b) < 1+int(b[0]) {
 			return nil, errPiece
 		}
-		p.owners = append(p.owners, string(b[1:1+b[0]]))
-		b = b[1+b[0]:]
+		end := 1 + int(b[0])
+		p.owners, b = append(p.owners, string(b[1:end])), b[end:]
 	}
 	p.owner = make([]uint16, len(b)/2)
 	for i := range p.owner {

@@ -34,7 +34,7 @@ var Rules = []Rule{
 		Reason: "the image store handles files and digests, and does not depend on its callers"},
 	{From: []string{"controlplane/state/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/..."},
 		Reason: layers},
-	{From: []string{"controlplane/monitor/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/...", "controlplane/monitor/..."},
+	{From: []string{"controlplane/monitor/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/...", "controlplane/monitor/...", "controlplane/services/iam/policy"},
 		Reason: layers},
 	{From: []string{"controlplane/compute/..."}, Deny: []string{"controlplane/..."}, Allow: []string{"controlplane/state/...", "controlplane/monitor/...", "controlplane/compute/..."},
 		Reason: layers},

@@ -44,6 +44,7 @@ type Config struct {
 	LogLevel     string        `flag:"log-level"`
 	LogFormat    string        `flag:"log-format"`
 	Throttle     bool          `flag:"throttle"`
+	ServerMemory string        `flag:"server-memory"`
 
 	TLSCert         string   `flag:"tls-cert"`
 	TLSKey          string   `flag:"tls-key"`

@@ -136,7 +136,9 @@ func (c *Config) checkHost() error {
 
 // checkServer checks settings for which a host has no flags, and therefore no valid defaults.
 func (c *Config) checkServer() error {
+	memoryMiB, _ := ParseSize(c.ServerMemory)
 	return cmp.Or(
+		c.require(c.ServerMemory == "" || memoryMiB >= 512, "server-memory", c.ServerMemory, "a size such as 4G, and at least 512M"),
 		c.require(accountName.MatchString(c.AccountID), "account-id", c.AccountID, "12 digits"),
 		c.require(c.Placement == "spread" || c.Placement == "pack", "placement", c.Placement, "spread or pack"),
 		c.require(c.CPURatio >= 1 && c.CPURatio <= 1e6, "cpu-overcommit", c.CPURatio, "at least 1, and at most a million"),

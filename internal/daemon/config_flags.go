@@ -78,7 +78,9 @@ func apiFlags(f *pflag.FlagSet) {
 	f.String("key-file", "", "`file` with the keys that encrypt secrets and encrypted volumes; "+
 		"it must be outside the data directory, and you must keep a copy (default: the path of the data directory plus .key)")
 	f.Bool("pprof", false, "serve Go profiles at /debug/pprof/ to clients on this machine")
-	f.Bool("throttle", true, "limit API request rates as EC2 does")
+	f.Bool("throttle", true, "limit API request rates as EC2 does, and each account's share of the server's time")
+	f.String("server-memory", "", "`size` of the memory that the server may use, such as 4G; at least 512M "+
+		"(default: the memory of the machine or cgroup)")
 	f.String("instance-types", "", "YAML `file` that adds instance types or replaces built-in types of the same name")
 	f.Float64("cpu-overcommit", 4, "`number` of vCPUs that can be allocated per host CPU, such as 2.5; at least 1")
 	f.Float64("memory-overcommit", 1, "memory that can be allocated, as a `ratio` of the host's memory, from 0.1 to 10; "+

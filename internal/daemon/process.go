@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"runtime"
-	"runtime/debug"
 	"sync"
 	"time"
 )
@@ -33,20 +31,6 @@ func newLogger(cfg *Config) (*slog.Logger, error) {
 	}
 	return nil, fmt.Errorf("log-format %q: must be text or json", cfg.LogFormat)
 }
-
-// collectLess: the state is small beside what requests allocate, so that collecting less often
-// buys processor time under load for some megabytes.
-func collectLess() {
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(200)
-		ballast = make([]byte, 32<<20)
-		runtime.KeepAlive(ballast)
-	}
-}
-
-// ballast counts for the collector and is never written to, so that it takes no memory. Without it
-// a small cloud's few megabytes would be gone through for each fifty launches.
-var ballast []byte
 
 // group runs goroutines that end with their context.
 type group struct {

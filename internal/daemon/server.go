@@ -67,7 +67,7 @@ func becomeServer(ctx context.Context, flags *pflag.FlagSet, cfg *Config) (*Conf
 
 // serveAlone runs a server without a host until ctx ends.
 func serveAlone(ctx context.Context, cfg *Config, log *slog.Logger) error {
-	collectLess()
+	tuneCollector(ctx, cfg.serverMemory())
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	images, err := imagestore.Open(cfg.DataDir)

@@ -49,6 +49,9 @@ func (s *serverProcess) quotas(types *ec2.TypeTable) adminapi.Quotas {
 	out := adminapi.Quotas{
 		Limits: quota.Limits{All: s.services.Quotas(), Cloud: s.cfg.quotas},
 		Usage: func(r store.Reader, account, region string, q *quota.Quota) (int, bool) {
+			if q.Used != nil {
+				return q.Used(r, account, region)
+			}
 			return ec2.Usage(r, types, account, region, q)
 		},
 	}

@@ -166,7 +166,7 @@ func (s *serverProcess) assemble(ctx context.Context) error {
 				Console: s.console, Variables: s.dispatch.Variables, Screenshot: s.dispatch.Screenshot,
 				RequireTokens: cfg.Metadata == "required", ImageBuckets: cfg.imageBuckets, ImageReach: cfg.imageReach, Catalog: s.catalog,
 			},
-			Logs: stores.lines, Route53: cfg.route53(), ACM: certificates,
+			Logs: stores.lines, Route53: cfg.route53(), ACM: certificates, Memory: cfg.serverMemory(),
 		},
 		Ensure: func(tx *store.Tx) error { return s.ensure(tx, id, secret) },
 	})
@@ -254,14 +254,17 @@ func (s *serverProcess) regions() []ec2.Region {
 
 func (s *serverProcess) frontConfig() server.Config {
 	cfg := server.Config{Pprof: s.cfg.Pprof, Log: s.log, Metrics: s.metrics, Ready: s.ready, Used: keysUsed, Audit: s.journal, Tunnel: s.openTunnel}
-	cfg.Session = s.openSession
+	cfg.Session, cfg.Memory = s.openSession, s.cfg.serverMemory()
 	if s.cluster != nil {
 		cfg.Cluster = s.cluster
 	}
 	cfg.Regions, cfg.Operator = s.cfg.regionNames(), s.cfg.AccountID
 	cfg.BucketDomains = s.bucketDomains()
 	if s.cfg.Throttle {
-		cfg.Throttle = server.Throttle{Read: server.Limit{PerSecond: 100, Burst: 500}, Mutate: server.Limit{PerSecond: 50, Burst: 200}}
+		cfg.Throttle = server.Throttle{
+			Read: server.Limit{PerSecond: 100, Burst: 500}, Mutate: server.Limit{PerSecond: 50, Burst: 200},
+			Work: server.WorkShare{Processors: 0.125, Writer: 0.025},
+		}
 	}
 	return cfg
 }

@@ -33,7 +33,7 @@ func Up(ctx context.Context, cfg *Config, ready func()) error {
 	}
 	defer lock.Close()
 	cfg.Bootstrap = true
-	collectLess()
+	tuneCollector(ctx, cfg.serverMemory())
 	// Whatever fails ends all the rest.
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)

@@ -26,7 +26,7 @@ func (s *serverProcess) serveConsolePages(ctx context.Context) {
 	}
 	socket := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }}}
 	pages := console.New(console.Config{
-		API: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
+		API: s.front, Gate: s.front, DB: s.node, Account: s.cfg.AccountID, Regions: s.cfg.regionNames(), Until: ctx, Now: s.cfg.now, Log: s.log, Operator: dial,
 		Catalog: s.catalog, Uploads: s.uploads,
 		Preview: services.Preview{Registry: s.services.Registry}, IssuerReach: s.cfg.issuerReach, EventReach: s.cfg.eventReach,
 		Audit: s.auditOperator,

@@ -29,6 +29,9 @@ type Loop[K comparable] struct {
 	Timeout time.Duration      // for one Do
 	Workers int                // how many keys at once
 	Log     *slog.Logger
+	// Share says whose a key is. Shares take turns, and a share that runs nothing need not wait for the others' workers.
+	// Nil puts all keys into one share.
+	Share func(K) string
 
 	mu      sync.Mutex
 	wake    chan struct{}
@@ -36,6 +39,7 @@ type Loop[K comparable] struct {
 	dirty   map[K]*entry[K]  // those in due
 	running map[K]*time.Time // when the key is due again; nil: it is not
 	fails   map[K]int
+	turns   turns[K] // the keys that are due and wait for a worker
 }
 
 // Hint marks key as perhaps wrong. It never blocks and carries no payload.
@@ -58,8 +62,10 @@ func (l *Loop[K]) at(key K, t time.Time) {
 		}
 		return
 	}
-	l.put(key, t)
-	l.kick()
+	if !l.turns.has(key) {
+		l.put(key, t)
+		l.kick()
+	}
 }
 
 // put has a key due at a time, if it is not before; the caller holds mu.
@@ -99,20 +105,11 @@ func (l *Loop[K]) Run(ctx context.Context) {
 	defer wg.Wait()
 	resync := time.NewTicker(l.Resync)
 	defer resync.Stop()
-	slots := make(chan struct{}, max(l.Workers, 1))
 	l.HintAll()
-	for {
+	for ctx.Err() == nil {
 		key, wait, ok := l.next()
 		if ok {
-			select {
-			case slots <- struct{}{}:
-			case <-ctx.Done():
-				return
-			}
-			wg.Go(func() {
-				defer func() { <-slots }()
-				l.one(ctx, key)
-			})
+			wg.Go(func() { l.one(ctx, key) })
 			continue
 		}
 		due := time.NewTimer(wait)
@@ -129,20 +126,28 @@ func (l *Loop[K]) Run(ctx context.Context) {
 	}
 }
 
-// next takes a due key that nobody works on, or says how long until one is due.
+// next takes a due key for which there is a worker, or says how long until another key is due.
 func (l *Loop[K]) next() (key K, wait time.Duration, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	for now := time.Now(); len(l.due) > 0 && !l.due[0].at.After(now); {
+		key := heap.Pop(&l.due).(*entry[K]).key
+		delete(l.dirty, key)
+		share := ""
+		if l.Share != nil {
+			share = l.Share(key)
+		}
+		l.turns.add(share, key)
+	}
+
+	if key, ok = l.turns.start(max(l.Workers, 1)); ok {
+		l.running[key] = nil
+		return key, 0, true
+	}
 	if len(l.due) == 0 {
 		return key, time.Hour, false
 	}
-	if wait := time.Until(l.due[0].at); wait > 0 {
-		return key, min(wait, time.Hour), false
-	}
-	key = heap.Pop(&l.due).(*entry[K]).key
-	delete(l.dirty, key)
-	l.running[key] = nil
-	return key, 0, true
+	return key, min(time.Until(l.due[0].at), time.Hour), false
 }
 
 func (l *Loop[K]) one(ctx context.Context, key K) {
@@ -170,6 +175,7 @@ func (l *Loop[K]) finish(key K, err error) int {
 	defer l.mu.Unlock()
 	again := l.running[key]
 	delete(l.running, key)
+	l.turns.end(key)
 	if again != nil {
 		l.put(key, *again)
 	}

@@ -28,6 +28,8 @@ type Identity struct {
 	VPC    string `json:",omitempty"` // that this is an address in, if the client is a guest
 	Agent  string // the User-Agent that it gave
 	Secure bool   // it came by TLS
+	// Referer is the header of that name.
+	Referer string `json:",omitempty"`
 	// Origin is the scheme and host by which the client reached the API. It is set only for SSM, which returns URLs.
 	Origin string `json:",omitempty"`
 	// Endpoint is the VPC endpoint that the request came through. VPC is then the endpoint's VPC.
@@ -114,6 +116,8 @@ type Call struct {
 	// Made is set by a handler to the id of what it made. It is kept with the client
 	// token and given to the action's Replay.
 	Made string
+	// OverQuota is set if the action was admitted although the account's state is larger than its quota.
+	OverQuota bool
 }
 
 // Owner returns the owner of the rows that the call creates.

@@ -38,7 +38,7 @@ func nobody(r *http.Request, body []byte) (who action.Identity, ok bool) {
 	if err != nil || form.Get("Action") != withoutKey && r.URL.Query().Get("Action") != withoutKey {
 		return who, false
 	}
-	who = action.Identity{User: action.Nobody, Service: "sts", Agent: r.UserAgent(), Secure: r.TLS != nil}
+	who = action.Identity{User: action.Nobody, Service: "sts", Agent: header(r, "User-Agent"), Secure: r.TLS != nil}
 	who.From, who.VPC, who.Endpoint = splitRemote(r.RemoteAddr)
 	return who, true
 }
@@ -74,7 +74,8 @@ func (s signed) AuthenticateS3(r *http.Request, hostBucket string) (who action.I
 }
 
 func identityOf(r *http.Request, id *auth.Identity) action.Identity {
-	who := action.Identity{Account: id.Account, User: "root", AccessKey: id.AccessKey, Region: id.Region, Service: id.Service, Agent: r.UserAgent(), Secure: r.TLS != nil, Session: id.Session}
+	who := action.Identity{Account: id.Account, User: "root", AccessKey: id.AccessKey, Region: id.Region, Service: id.Service, Secure: r.TLS != nil, Session: id.Session}
+	who.Agent, who.Referer = header(r, "User-Agent"), header(r, "Referer")
 	who.From, who.VPC, who.Endpoint = splitRemote(r.RemoteAddr)
 	if _, user, ok := strings.Cut(id.ARN, ":user/"); ok {
 		who.User = user
@@ -86,4 +87,11 @@ func identityOf(r *http.Request, id *auth.Identity) action.Identity {
 		who.User = id.UserID // of a role's there is none
 	}
 	return who
+}
+
+// header returns the beginning of a header that policies can look at. Their work grows with the square of its length.
+func header(r *http.Request, name string) string {
+	const longest = 1024
+	value := r.Header.Get(name)
+	return value[:min(len(value), longest)]
 }

@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"io"
+	"math"
 	"net"
 	"net/http"
 	"net/netip"
@@ -51,6 +52,12 @@ func (l *ledger) take(n int64, shares ...share) bool {
 	return true
 }
 
+// add adds n to a share even if that exceeds its bound.
+func (l *ledger) add(n int64, to share) {
+	to.limit = math.MaxInt64 - n
+	l.take(n, to)
+}
+
 // give takes n from all shares.
 func (l *ledger) give(n int64, shares ...share) {
 	l.mu.Lock()
@@ -94,7 +101,12 @@ func (s *Server) sharesOf(r *http.Request, account string) []share {
 	if account == "" {
 		return []share{{"address " + address, strangerBodies * unit}, {"strangers", strangersBodies * unit}}
 	}
-	return []share{{"account " + account + " at " + address, callerBodies * unit}, {"account " + account, accountBodies * unit}}
+	all := s.cfg.Memory / 2 / memoryParts
+	return []share{
+		{"account " + account + " at " + address, callerBodies * unit},
+		{"account " + account, min(accountBodies*unit, all/memoryParts)},
+		{"accounts", all},
+	}
 }
 
 func (b *bodyOf) take(n int64) error {

@@ -47,7 +47,7 @@ func (s *Server) serveSession(w http.ResponseWriter, r *http.Request, id string)
 		return
 	}
 	session := store.SSMSessions.Get(view, id)
-	if session == nil || store.Accounts.Get(view, session.Account).Locked() || !s.tunnels.enter(id) {
+	if session == nil || s.admitCaller(opening, session.Account, noRate) != nil || !s.tunnels.enter(id) {
 		http.Error(w, errSessionToken.Error(), http.StatusForbidden)
 		return
 	}

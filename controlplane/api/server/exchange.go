@@ -8,17 +8,14 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"regexp"
 	"runtime/debug"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -38,46 +35,14 @@ type exchange struct {
 	who     action.Identity
 	request *wire.Request
 	action  *wire.Action[*action.Call]
-	name    string // of the action, for metrics; empty unless AWS has it
-	slot    bool   // it has one of the slots
+	name    string   // of the action, for metrics; empty unless AWS has it
+	size    int      // of the body
+	held    []func() // frees what the request holds until its answer is made
 	unsent  []share
 	body    *bodyOf
-	s3      *auth.S3Signature // set if the request is for S3; who is then known before the body is read
-}
-
-// enter takes a slot. It comes after the signature is checked: who cannot sign, or
-// sends slowly, must not keep out those who can.
-func (c *exchange) enter() error {
-	// The slot is free before the answer is sent. So that a client that reads slowly does
-	// not heap up answers instead, its account has no more of them than there are slots.
-	own := []share{{c.who.Account, int64(c.s.cfg.MaxInFlight)}}
-	if !c.s.unsent.take(1, own...) {
-		return errOverloaded
-	}
-	c.unsent = own
-	select {
-	case c.s.slots <- struct{}{}:
-		c.slot = true
-		return nil
-	default:
-		return errOverloaded
-	}
-}
-
-// leave gives the slot back, once the answer is made.
-func (c *exchange) leave() {
-	if c.slot {
-		<-c.s.slots
-		c.slot = false
-	}
-}
-
-// end frees what the request held until its answer was sent.
-func (c *exchange) end() {
-	c.s.unsent.give(1, c.unsent...)
-	if c.body != nil {
-		c.body.free()
-	}
+	// slowPolicies says that the last authorization took longer than quickAuthorization.
+	slowPolicies bool
+	s3           *auth.S3Signature // set if the request is for S3; who is then known before the body is read
 }
 
 // run takes the request through the chain and appends the answer to b.
@@ -97,13 +62,6 @@ func (c *exchange) run(ctx context.Context, b []byte) (answer []byte, err error)
 // do takes the request through the chain up to the handler's answer.
 func (c *exchange) do(ctx context.Context) (wire.Output, error) {
 	if err := c.admit(ctx); err != nil {
-		return nil, err
-	}
-	if c.service.Knows(c.request.Action) {
-		c.name = c.request.Action
-	}
-	var err error
-	if c.action, err = c.s.registry.Find(c.service, c.request.Action); err != nil {
 		return nil, err
 	}
 	in, err := c.action.Read(c.request)
@@ -148,111 +106,6 @@ func (c *exchange) try(ctx context.Context, in wire.Input) error {
 	return errDryRun
 }
 
-// authenticate says who sent the request. A server that has just started may not have
-// replayed its log: no key is refused as bad before all that was committed is here.
-func (c *exchange) authenticate(ctx context.Context, body []byte) (action.Identity, error) {
-	if c.s3 != nil {
-		return c.who, c.s3.CheckBody(body)
-	}
-	who, err := c.s.auth.Authenticate(c.r, body)
-	if err == nil || c.s.caughtUp.Load() {
-		return who, err
-	}
-	if _, err := c.s.db.Read(ctx); err != nil {
-		return action.Identity{}, err
-	}
-	c.s.caughtUp.Store(true)
-	return c.s.auth.Authenticate(c.r, body)
-}
-
-// receive checks the head, and then reads the body.
-func (c *exchange) receive() ([]byte, error) {
-	claimed := c.who.Account
-	if c.s3 == nil {
-		var err error
-		if claimed, err = c.s.auth.Head(c.r); err != nil {
-			return nil, err
-		}
-	}
-	c.body = &bodyOf{ledger: &c.s.bodies, shares: c.s.sharesOf(c.r, claimed)}
-	return c.s.readBody(c.w, c.r, c.body)
-}
-
-// abandonBody closes the connection after the answer if the body is large. Otherwise net/http would wait for the rest of it.
-func (c *exchange) abandonBody() {
-	if c.r.ContentLength < 0 || c.r.ContentLength > trusted {
-		c.w.Header().Set("Connection", "close")
-	}
-}
-
-// admit reads the request, checks who sent it, finds the service that it is for, and
-// throttles.
-func (c *exchange) admit(ctx context.Context) error {
-	// This comes before the signature is checked, because some services have other rules for signatures.
-	if signs := claimedService(c.r); signs != "" && len(c.s.registry.Signed(signs)) == 0 {
-		c.abandonBody()
-		return protocol.ErrAbsent(signs)
-	}
-	if c.r.Method != http.MethodGet && c.r.Method != http.MethodPost && !slices.Contains(c.guess().Methods(), c.r.Method) {
-		methods := c.guess().Methods()
-		c.w.Header().Set("Allow", strings.Join(methods, ", "))
-		return apierr.WithStatus(http.StatusMethodNotAllowed, "UnsupportedHttpVerb", "The HTTP verb %s is not supported; use %s.", c.r.Method, strings.Join(methods, " or "))
-	}
-	raw, err := c.receive()
-	if err != nil {
-		c.abandonBody()
-		return err
-	}
-	if c.who, err = c.authenticate(ctx, raw); err != nil {
-		return err
-	}
-	if err := c.enter(); err != nil {
-		return err
-	}
-	services := c.s.registry.Signed(c.who.Service)
-	if c.s3 != nil {
-		services = []*wire.Service{c.service}
-	}
-	if len(services) == 0 {
-		return protocol.ErrAbsent(c.who.Service)
-	}
-	c.service, c.speaks = services[0], services[0].Spoken(c.r)
-	if c.who.IsNobody() {
-		c.who.Region = c.s.cfg.Regions[0]
-	}
-	if !slices.Contains(c.s.cfg.Regions, c.who.Region) {
-		// Clients of a service that is one for all regions may sign for AWS's home region.
-		if !c.service.Global || c.who.Region != homeRegion {
-			return apierr.WithStatus(http.StatusUnauthorized, "AuthFailure", "Credential should be scoped to a valid region. Valid regions: %s.",
-				strings.Join(c.s.cfg.Regions, ", "))
-		}
-		c.who.Region = c.s.cfg.Regions[0]
-	}
-	if raw, err = c.unpack(raw); err != nil {
-		return err
-	}
-	service, request, err := c.s.registry.Route(services, c.r, raw)
-	if err != nil {
-		return err
-	}
-	c.service, c.request = service, request
-	if c.who.IsNobody() && request.Action != withoutKey {
-		return apierr.WithStatus(http.StatusForbidden, "MissingAuthenticationToken", "Request is missing Authentication Token. Sign it with Signature Version 4.")
-	}
-	mutates := false
-	if a, err := c.s.registry.Find(service, request.Action); err == nil {
-		mutates = a.Mutates
-	}
-	if !c.s.throttle.allow(c.who.Account, mutates, c.began) {
-		return errThrottled
-	}
-	c.s.used(c.who, c.began)
-	return nil
-}
-
-// homeRegion is AWS's own for what it has once in the world.
-const homeRegion = "us-east-1"
-
 // call is what the handler gets, on a transaction.
 func (c *exchange) call(ctx context.Context, tx *store.Tx, prepared any) *action.Call {
 	return &action.Call{
@@ -284,50 +137,91 @@ func (c *exchange) lead(ctx context.Context, in wire.Input) (wire.Output, error)
 	if !c.action.Mutates {
 		return c.read(ctx, in)
 	}
-	view := c.s.db.Stale()
+	for range 3 {
+		if out, err := c.leadOnce(ctx, in); !errors.Is(err, errAuthorizeAgain) {
+			return out, err
+		}
+	}
+	return nil, errOverloaded
+}
+
+// errAuthorizeAgain says that a change must be authorized again, and that this takes too long for the single writer.
+var errAuthorizeAgain = errors.New("the request's resources may have changed")
+
+// quickAuthorization is the longest authorization that a transaction repeats itself. Most take microseconds.
+const quickAuthorization = 10 * time.Millisecond
+
+func (c *exchange) leadOnce(ctx context.Context, in wire.Input) (wire.Output, error) {
+	view, began := c.s.db.Stale(), time.Now()
 	if err := c.authorize(ctx, view, in); err != nil {
 		return nil, err
 	}
+	c.slowPolicies = time.Since(began) > quickAuthorization
+
 	prepared, err := c.action.Prepare(c.call(ctx, view.ReadOnly(), nil).Within(ctx), in)
 	if err != nil {
 		return nil, err
 	}
+	if c.size > rehearsedFrom || c.action.Rehearsed {
+		if _, err := store.Rehearse(view, func(tx *store.Tx) error {
+			_, err := c.apply(c.call(ctx, tx, prepared), in)
+			return err
+		}); err != nil {
+			return nil, changeError(err)
+		}
+	}
 	return c.mutate(ctx, view, in, prepared)
+}
+
+// rehearsedFrom is the size of a request from which its change is first tried on a copy of the state. A request that is
+// refused then never occupies the single writer, and an accepted request finds its documents already parsed.
+const rehearsedFrom = 8 << 10
+
+// apply runs the handler, once for each client token.
+func (c *exchange) apply(call *action.Call, in wire.Input) (wire.Output, error) {
+	if token := c.token(in); token != nil {
+		return token.once(call, c.action, in)
+	}
+	return c.action.Call(call, in)
+}
+
+func changeError(err error) error {
+	if errors.Is(err, store.ErrTooLarge) {
+		return errTooMuch
+	}
+	return err
 }
 
 // mutate runs a change that was authorized by the state authorized.
 func (c *exchange) mutate(ctx context.Context, authorized store.View, in wire.Input, prepared any) (wire.Output, error) {
 	meta := store.Meta{Action: c.service.Policy + ":" + c.action.Name, Actor: c.who.ARN(), RequestID: c.id}
-	token := c.token(in)
 	var out wire.Output
 	var made string
 	err := c.s.db.Update(ctx, meta, func(tx *store.Tx) (err error) {
+		began := time.Now()
+		defer func() { c.s.work.charge(c.who.Account, time.Since(began), c.s.work.share.Writer) }()
 		account := store.Accounts.Get(tx, c.who.Account)
 		if account == nil && store.Accounts.Get(authorized, c.who.Account) != nil { // it was deleted meanwhile
 			return auth.Unknown(c.who.Service)
 		}
 		if account.Locked() || references(tx) != references(authorized) {
+			if c.slowPolicies && !account.Locked() {
+				return errAuthorizeAgain
+			}
 			if err := c.authorize(ctx, tx.View, in); err != nil {
 				return err
 			}
 		}
 		call := c.call(ctx, tx, prepared)
 		defer func() { made = call.Made }()
-		if token == nil {
-			out, err = c.action.Call(call, in)
-		} else {
-			out, err = token.once(call, c.action, in)
-		}
+		out, err = c.apply(call, in)
 		return err
 	})
-	if errors.Is(err, store.ErrTooLarge) {
-		return nil, errTooMuch
-	}
 	failpoint.Hit("server.committed." + c.name)
 	if err == nil {
 		c.await(ctx, made)
 	}
-	return out, err
+	return out, changeError(err)
 }
 
 // awaited is how long an answer waits for what the action awaits: clients give up after a minute.
@@ -354,7 +248,7 @@ func (c *exchange) fail(err error) {
 	}
 	e, own := clientError(err)
 	if own {
-		c.s.log.Error("request failed", "request_id", c.id, "action", c.name, "account", c.who.Account, "err", err)
+		c.s.log.Error("request failed", "request_id", c.id, "action", c.name, "account", c.who.Account, "err", c.redact(err))
 	}
 	cause := e.Cause
 	e = c.service.Refusal(e)
@@ -362,6 +256,14 @@ func (c *exchange) fail(err error) {
 	e = c.withCause(e, cause)
 	c.service.SetHead(c.speaks, c.w.Header(), e)
 	c.write(e.Status, e.Code, c.service.AppendError(nil, c.speaks, e, c.id))
+}
+
+// redact returns the text of an error for the log, without the request's sensitive values.
+func (c *exchange) redact(err error) string {
+	if c.action == nil {
+		return err.Error()
+	}
+	return trail.Redact(err.Error(), c.request, c.action.Sensitive)
 }
 
 // withCause adds an error's cause to its message for the operator, who could also read the cause in the log. AWS clients
@@ -382,6 +284,11 @@ func (c *exchange) write(status int, code string, b []byte) {
 			h.Set("Content-Type", "application/json")
 		}
 	}
+	c.leave()
+	if size := int64(len(b)); size > trusted {
+		c.s.unsent.add(size, c.answers())
+		defer c.s.unsent.give(size, c.answers())
+	}
 	h.Set("Cache-Control", "no-cache, no-store")
 	h.Set("Content-Length", strconv.Itoa(len(b)))
 	c.w.WriteHeader(status)
@@ -399,39 +306,4 @@ func newRequestID() string {
 	b[6], b[8] = b[6]&0x0f|0x40, b[8]&0x3f|0x80
 	h := hex.EncodeToString(b[:])
 	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
-}
-
-// scopeForm matches a credential scope. That of Signature Version 4a has no region.
-var scopeForm = regexp.MustCompile(`/\d{8}(?:/[^/]+)?/([A-Za-z0-9._-]+)/aws4_request`)
-
-// claimedService returns the signing name in the request's unchecked credential scope, or "".
-func claimedService(r *http.Request) string {
-	scope := r.Header.Get("Authorization")
-	if scope == "" {
-		scope = r.URL.Query().Get("X-Amz-Credential")
-	}
-	if m := scopeForm.FindStringSubmatch(scope); m != nil {
-		return m[1]
-	}
-	return ""
-}
-
-// guess finds the service from the unchecked head of a request, so that even a refusal is in a form
-// that the client understands.
-func (c *exchange) guess() *wire.Service {
-	if c.s3 != nil {
-		return c.service
-	}
-	if signs := claimedService(c.r); signs != "" {
-		if of := c.s.registry.Signed(signs); len(of) > 0 {
-			return of[0]
-		}
-		return protocol.Absent(signs, slices.Contains(gen.RESTXML, signs), c.r)
-	}
-	for s := range c.s.registry.Services() {
-		if s.Addressed(c.r) {
-			return s
-		}
-	}
-	return wire.EC2
 }

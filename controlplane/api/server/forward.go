@@ -76,17 +76,20 @@ func (c *exchange) attempt(ctx context.Context, in wire.Input, again bool) (wire
 
 // Run carries out a call that another server forwarded, and returns the answer's members, as
 // its protocol has them. It does what that server would do if it led: the signature, the
-// throttle and the dry run were there.
+// rate limit and the dry run were there.
 func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err error) {
+	c := &exchange{
+		s: s, began: time.Now(), id: call.RequestID, service: s.registry.Service(call.Service), who: call.Who,
+		request: &call.Request, size: call.Size(),
+	}
 	defer func() {
 		if p := recover(); p != nil {
 			answer, err = nil, fmt.Errorf("panic: %v\n%s", p, debug.Stack())
 		}
 		if _, own := clientError(err); err != nil && own {
-			s.log.Error("forwarded request failed", "request_id", call.RequestID, "action", call.Action, "account", call.Who.Account, "err", err)
+			s.log.Error("forwarded request failed", "request_id", call.RequestID, "action", call.Action, "account", call.Who.Account, "err", c.redact(err))
 		}
 	}()
-	c := &exchange{s: s, began: time.Now(), id: call.RequestID, service: s.registry.Service(call.Service), who: call.Who, request: &call.Request}
 	if c.service == nil {
 		return nil, store.ErrNotLeader // an older program than the caller's: nothing was done
 	}
@@ -96,11 +99,15 @@ func (s *Server) Run(ctx context.Context, call Forwarded) (answer []byte, err er
 	}
 	c.name = c.action.Name
 	s.used(call.Who, c.began)
-	in, err := c.action.Read(c.request)
-	if err != nil {
-		return nil, err
-	}
-	out, err := c.lead(ctx, in)
+	s.work.saw(call.Who.Account, c.began)
+	var out wire.Output
+	err = s.Work(ctx, call.Who.Account, c.size, func() error {
+		in, err := c.action.Read(c.request)
+		if err == nil {
+			out, err = c.lead(ctx, in)
+		}
+		return err
+	})
 	switch {
 	case err == nil:
 		return c.speaks.AppendMembers(nil, out), nil

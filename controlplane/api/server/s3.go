@@ -26,6 +26,18 @@ type ObjectCall struct {
 	// HostBucket is the bucket in the host name, or empty.
 	HostBucket string
 	Signature  *auth.S3Signature
+
+	exchange *exchange
+}
+
+// ReadBody reads a body that is not streamed, within the account's share of memory.
+func (c *ObjectCall) ReadBody(limit int64) ([]byte, error) {
+	return c.exchange.readBody(c.Identity.Account, limit)
+}
+
+// Work is Server.Work for the caller. Use it for parsing and authorizing, and not for moving an object's data.
+func (c *ObjectCall) Work(body int, fn func() error) error {
+	return c.exchange.s.Work(c.Request.Context(), c.Identity.Account, body, fn)
 }
 
 // ServeObject authorizes and answers a call. It returns either the status that it wrote, or an error to write.
@@ -159,6 +171,9 @@ func (c *exchange) serveObject() error {
 	c.unsent = own
 	ctx, cancel := context.WithTimeout(c.r.Context(), c.s.cfg.Timeout)
 	defer cancel()
+	if err := c.s.admitCaller(ctx, c.who.Account, noRate); err != nil {
+		return err
+	}
 	view, err := c.s.view(ctx)
 	if err != nil {
 		return err
@@ -167,7 +182,7 @@ func (c *exchange) serveObject() error {
 		return err
 	}
 	c.s.used(c.who, c.began)
-	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s.hostBucket(c.r.Host), c.s3})
+	status, err := c.s.cfg.Objects(c.w, &ObjectCall{c.call(c.r.Context(), view.ReadOnly(), nil), c.name, c.r, c.s.hostBucket(c.r.Host), c.s3, c})
 	if err != nil {
 		c.auditDenial(err)
 		return err
@@ -184,7 +199,7 @@ func (c *exchange) serveObject() error {
 func (c *exchange) auditDenial(err error) {
 	e, reads := c.service.Refusal(apierr.From(err)), c.r.Method == http.MethodGet || c.r.Method == http.MethodHead
 	to := c.s.cfg.Audit
-	if to == nil || e.Code != "AccessDenied" || c.who.IsNobody() || !to.Wants(reads, true) || !c.s.throttle.allow(c.who.Account, false, c.began) {
+	if to == nil || e.Code != "AccessDenied" || c.who.IsNobody() || !to.Wants(reads, true) || !c.s.throttle.allow(c.who.Account, readRate, c.began) {
 		return
 	}
 	bucket, key := protocol.SplitS3Path(c.r.URL.Path)

@@ -1,6 +1,6 @@
 // Package server is the HTTP front of the API. What every action needs is done here
-// once, in one order: request id, head of the signature, body limit, signature, throttle, strict decoding,
-// authorisation, dry run, client token, handler, answer. It also has the listeners,
+// once, in one order: request id, head of the signature, body limit, signature, throttle, suspension, memory, strict
+// decoding, authorisation, dry run, client token, handler, answer. It also has the listeners,
 // the operator's endpoints and the local admin socket.
 package server
 
@@ -39,6 +39,7 @@ type Config struct {
 	Operator string
 
 	MaxBody     int64         // bytes of a request; 1 MiB
+	Memory      int64         // bytes that the server may use; 8 GiB
 	MaxInFlight int           // signed requests at once; 1024
 	MaxConns    int           // connections at once; 4096
 	Timeout     time.Duration // of one request; 60 s
@@ -79,6 +80,8 @@ type Server struct {
 	log      *slog.Logger
 	metrics  *metrics
 	throttle *throttle
+	work     *workShares
+	memory   *requestMemory
 	slots    chan struct{}
 	bodies   ledger // bytes of requests in memory
 	unsent   ledger // answers that are not sent yet, by account
@@ -95,6 +98,7 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 		return nil, fmt.Errorf("server: no region is configured")
 	}
 	cfg.MaxBody = cmp.Or(cfg.MaxBody, 1<<20)
+	cfg.Memory = cmp.Or(cfg.Memory, defaultMemory)
 	cfg.MaxInFlight = cmp.Or(cfg.MaxInFlight, 1024)
 	cfg.MaxConns = cmp.Or(cfg.MaxConns, 4096)
 	cfg.Timeout = cmp.Or(cfg.Timeout, time.Minute)
@@ -112,6 +116,8 @@ func New(cfg Config, db store.DB, registry *wire.Registry[*action.Call], auth Au
 		cfg: cfg, db: db, registry: registry, auth: auth, log: cfg.Log,
 		metrics:  newMetrics(cfg.Metrics),
 		throttle: newThrottle(cfg.Throttle),
+		work:     &workShares{share: cfg.Throttle.Work, exempt: cmp.Or(cfg.Operator, "nobody")},
+		memory:   newRequestMemory(cfg.Memory),
 		slots:    make(chan struct{}, cfg.MaxInFlight),
 	}
 	s.ops, s.handler = s.operator(), s
@@ -146,7 +152,6 @@ func (c *exchange) serveAction() {
 		}
 	}()
 	answer, err := c.run(ctx, (*b)[:0])
-	c.leave()
 	if err != nil {
 		c.fail(err)
 		return
@@ -167,25 +172,27 @@ const maxBuffer = 8 << 20
 // trusted is the announced length up to which memory is set aside before the body comes.
 const trusted = 32 << 10
 
-// readBody reads a request's body up to the limit, for as long as its sender has room.
-func (s *Server) readBody(w http.ResponseWriter, r *http.Request, body *bodyOf) ([]byte, error) {
-	if r.ContentLength > s.cfg.MaxBody {
-		return nil, errTooLarge(s.cfg.MaxBody)
+// readBody reads a request's body up to a limit, for as long as its sender has room.
+func (c *exchange) readBody(account string, limit int64) ([]byte, error) {
+	r := c.r
+	c.body = &bodyOf{ledger: &c.s.bodies, shares: c.s.sharesOf(r, account)}
+	if r.ContentLength > limit {
+		return nil, errTooLarge(limit)
 	}
 	if r.ContentLength >= 0 && r.ContentLength <= trusted {
-		if err := body.take(r.ContentLength); err != nil {
+		if err := c.body.take(r.ContentLength); err != nil {
 			return nil, err
 		}
 		b := make([]byte, r.ContentLength)
 		if _, err := io.ReadFull(r.Body, b); err != nil {
-			return nil, bodyError(err, s.cfg.MaxBody)
+			return nil, bodyError(err, limit)
 		}
 		return b, nil
 	}
-	body.from = http.MaxBytesReader(w, r.Body, s.cfg.MaxBody)
-	b, err := io.ReadAll(body)
+	c.body.from = http.MaxBytesReader(c.w, r.Body, limit)
+	b, err := io.ReadAll(c.body)
 	if err != nil {
-		return nil, bodyError(err, s.cfg.MaxBody)
+		return nil, bodyError(err, limit)
 	}
 	return b, nil
 }

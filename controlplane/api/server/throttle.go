@@ -18,6 +18,21 @@ type Limit struct {
 type Throttle struct {
 	Read   Limit
 	Mutate Limit
+	Work   WorkShare
+}
+
+// rateClass chooses one of an account's buckets.
+type rateClass int
+
+const (
+	readRate rateClass = iota
+	mutateRate
+	consoleRate // the console's own paths, of which most make a call that is counted too
+	noRate      // requests for objects, as at S3, and the channels of sessions
+)
+
+func (t *Throttle) of(class rateClass) Limit {
+	return [...]Limit{t.Read, t.Mutate, {2 * t.Read.PerSecond, 2 * t.Read.Burst}, {}}[class]
 }
 
 // throttle holds the buckets of accounts. Their number is bounded by that of
@@ -30,24 +45,21 @@ type throttle struct {
 
 type bucket struct {
 	account string
-	mutates bool
+	class   rateClass
 }
 
 func newThrottle(limits Throttle) *throttle {
 	return &throttle{limits: limits, by: map[bucket]*rate.Limiter{}}
 }
 
-func (t *throttle) allow(account string, mutates bool, now time.Time) bool {
-	limit := t.limits.Read
-	if mutates {
-		limit = t.limits.Mutate
-	}
+func (t *throttle) allow(account string, class rateClass, now time.Time) bool {
+	limit := t.limits.of(class)
 	if limit.PerSecond == 0 {
 		return true
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	k := bucket{account, mutates}
+	k := bucket{account, class}
 	l := t.by[k]
 	if l == nil {
 		l = rate.NewLimiter(rate.Limit(limit.PerSecond), max(limit.Burst, 1))

@@ -78,8 +78,8 @@ func (t *token) once(call *action.Call, a *wire.Action[*action.Call], in wire.In
 		return protocol.Raw(first.Response), nil
 	}
 	out, err := a.Call(call, in)
-	if err != nil {
-		return nil, err
+	if err != nil || call.OverQuota { // the action created nothing, and tokens would be a way around the quota
+		return out, err
 	}
 	row := &model.ClientToken{ID: key, Parameters: t.digest, Resource: call.Made, At: call.Now()}
 	if !a.Replays() || call.Made == "" {

@@ -96,6 +96,7 @@ func (s *Server) serveTunnel(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("x-amzn-RequestId", c.id)
 	defer c.end()
 	want, guest, err := c.openTunnel()
+	c.leave()
 	if err != nil {
 		e, own := clientError(err)
 		if own {
@@ -125,7 +126,7 @@ func (s *Server) serveTunnel(w http.ResponseWriter, r *http.Request) {
 func (c *exchange) openTunnel() (want wanted, guest io.ReadWriteCloser, err error) {
 	ctx, cancel := context.WithTimeout(c.r.Context(), openingTunnel)
 	defer cancel()
-	body, err := c.receive()
+	body, err := c.receive(ctx)
 	if err == nil {
 		c.who, err = c.authenticate(ctx, body)
 	}
@@ -136,8 +137,8 @@ func (c *exchange) openTunnel() (want wanted, guest io.ReadWriteCloser, err erro
 		return want, nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied",
 			"The tunnel URL must be signed for the service %s and a valid region.", tunnelService)
 	}
-	if !c.s.throttle.allow(c.who.Account, true, c.began) {
-		return want, nil, errThrottled
+	if err := c.s.admitCaller(ctx, c.who.Account, mutateRate); err != nil {
+		return want, nil, err
 	}
 	c.s.used(c.who, c.began)
 	if want, err = parseTunnel(c.r.URL.Query()); err != nil {

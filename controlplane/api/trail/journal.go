@@ -34,21 +34,36 @@ type Journal struct {
 
 	mu      sync.Mutex
 	waiting []waiting
+	queued  map[string]int // bytes of waiting, by account
 	last    int64
 	lost    int
 	wake    chan struct{}
 	idle    sync.Cond // what waited is written
 	writing bool
+
+	today   string         // for Run's goroutine alone, like written
+	written map[string]int // bytes since the day or the server began, by account
 }
 
 type waiting struct {
 	at   int64
 	call Call
+	made *Record // instead of the call's request, if that is large
 }
 
 // maxWaiting is how many records may wait for a slow disk. What is more is lost, and the log says
 // so: the API does not stand still for its records.
 const maxWaiting = 50_000
+
+const (
+	// maxQueued is an account's share of the waiting records, in bytes.
+	maxQueued = 32 << 20
+	// largeRequest is the size from which the caller of Add makes the record. The work then counts for the account, and does not
+	// delay the records of other accounts.
+	largeRequest = 8 << 10
+	// dailyBytes is the size of an account's records of one day, above which they have no parameters.
+	dailyBytes = 256 << 20
+)
 
 // Entry is a record with its place in the order of all.
 type Entry struct {
@@ -72,14 +87,28 @@ func (j *Journal) Wants(reads, refused bool) bool {
 
 // Add takes a call that has ended. It is on the disk a moment later.
 func (j *Journal) Add(c Call) {
+	w, size := waiting{call: c}, c.Request.Size()
+	if size > largeRequest {
+		w.made, w.call.Request = record(&c, j.Now()), nil
+		size = len(w.made.Parameters)
+	} else {
+		size *= 16 // its tree
+	}
+	size += len(c.Answer) + len(c.Who.Agent) + len(c.Message) + 1<<10
+
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if len(j.waiting) >= maxWaiting {
+	if len(j.waiting) >= maxWaiting || j.queued[c.Who.Account]+size > maxQueued {
 		j.lost++
 		return
 	}
+	if j.queued == nil {
+		j.queued = map[string]int{}
+	}
+	j.queued[c.Who.Account] += size
 	j.last = max(j.last+1, j.Now().UnixNano())
-	j.waiting = append(j.waiting, waiting{j.last, c})
+	w.at = j.last
+	j.waiting = append(j.waiting, w)
 	select {
 	case j.wake <- struct{}{}:
 	default:
@@ -107,7 +136,7 @@ func (j *Journal) Run(ctx context.Context) {
 func (j *Journal) flush() {
 	j.mu.Lock()
 	all, lost := j.waiting, j.lost
-	j.waiting, j.lost, j.writing = nil, 0, true
+	j.waiting, j.queued, j.lost, j.writing = nil, nil, 0, true
 	j.mu.Unlock()
 	if lost > 0 {
 		j.Log.Error("dropped API call records because the disk is too slow", "lost", lost)
@@ -115,7 +144,7 @@ func (j *Journal) flush() {
 	files := map[string]*bytes.Buffer{}
 	for i := range all {
 		w := &all[i]
-		event, err := json.Marshal(record(&w.call, time.Unix(0, w.at)))
+		event, err := j.encode(w)
 		if err != nil {
 			j.Log.Error("cannot record an API call", "request_id", w.call.ID, "err", err)
 			continue
@@ -135,6 +164,23 @@ func (j *Journal) flush() {
 	j.writing = false
 	j.idle.Broadcast()
 	j.mu.Unlock()
+}
+
+// encode returns a waiting call's record as JSON, and counts it for the account's day.
+func (j *Journal) encode(w *waiting) ([]byte, error) {
+	if today := day(w.at); today != j.today {
+		j.today, j.written = today, map[string]int{}
+	}
+	r := w.made
+	if r == nil {
+		r = record(&w.call, time.Unix(0, w.at))
+	}
+	if j.written[r.Recipient] > dailyBytes {
+		r.Parameters, r.Resources = omitted, r.Resources[:min(len(r.Resources), 5)]
+	}
+	event, err := json.Marshal(r)
+	j.written[r.Recipient] += len(event)
+	return event, err
 }
 
 // settle waits until what was added before is written.

@@ -23,8 +23,8 @@ type Call struct {
 	Action  string
 	Reads   bool // it changes nothing
 	Request *protocol.Request
-	// Sensitive is a member of the request whose values are hidden.
-	Sensitive string
+	// Sensitive are the action's members whose values are hidden. See protocol.IsSensitive.
+	Sensitive []string
 	ID        string // the request's
 	Code      string // of the error, empty if it succeeded
 	Message   string
@@ -113,7 +113,8 @@ func record(c *Call, at time.Time) *Record {
 	h := hex.EncodeToString(id[:])
 	out := &Record{
 		Version: "1.08", Identity: identityOf(&c.Who), Time: at.UTC().Format(timeForm), Source: c.Signs + ".amazonaws.com", Name: c.Action, Region: c.Who.Region,
-		From: c.Who.From, Agent: c.Who.Agent, ErrorCode: c.Code, ErrorMessage: c.Message, RequestID: c.ID, ID: h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:],
+		From: c.Who.From, Agent: clip(c.Who.Agent), ErrorCode: c.Code, ErrorMessage: clip(c.Message),
+		RequestID: c.ID, ID: h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:],
 		ReadOnly: c.Reads, Type: "AwsApiCall", Management: true, Recipient: c.Who.Account, Category: "Management", Endpoint: c.Who.Endpoint,
 	}
 	if c.Code != "" && c.Signs == "ec2" {
@@ -121,7 +122,7 @@ func record(c *Call, at time.Time) *Record {
 	}
 	found := resources{}
 	if tree, err := c.Request.Tree(); err == nil {
-		out.Parameters = found.parameters(tree, c.Sensitive)
+		out.Parameters, out.ErrorMessage = found.parameters(tree, c.Sensitive), redact(out.ErrorMessage, tree, c.Sensitive)
 	}
 	for made := range idsIn(c.Answer) {
 		found.add("", string(made))
@@ -163,11 +164,13 @@ const (
 	maxResources  = 100
 )
 
-// secret names parameters whose values are nobody's to read.
-var secret = regexp.MustCompile(`(?i)(userdata|password|secret|privatekey|plaintext|sessiontoken|identitytoken|samlassertion|authenticationcode|serialnumbercode|securitytoken|ciphertextblob|rawmessage|headerparameters|querystringparameters)`)
+// omitted stands for parameters that are too large.
+var omitted = json.RawMessage(`{"omitted":true}`)
 
-// notSecret are the exceptions: an auditor must see which secret was read.
-var notSecret = map[string]bool{"SecretId": true, "SecretIdList": true}
+// maxText limits each text of a record outside its parameters.
+const maxText = 2048
+
+func clip(text string) string { return strings.ToValidUTF8(text[:min(len(text), maxText)], "") }
 
 // ids are what EC2's resources are called.
 var ids = regexp.MustCompile(`\b[a-z]{1,12}(?:-[a-z]{2,8})*-[0-9a-f]{17}\b`)
@@ -230,7 +233,10 @@ var named = map[string]string{
 }
 
 // resources are the things that a call is about, each once.
-type resources struct{ all []Resource }
+type resources struct {
+	all  []Resource
+	size int // of the parameters so far, at least
+}
 
 func (r *resources) add(kind, name string) {
 	if kind == "" {
@@ -250,27 +256,33 @@ func (r *resources) add(kind, name string) {
 }
 
 // parameters are a request's as CloudTrail shows them: JSON with names that begin in lower case.
-func (r *resources) parameters(tree *query.Node, sensitive string) json.RawMessage {
+func (r *resources) parameters(tree *query.Node, sensitive []string) json.RawMessage {
 	v := r.value(tree, sensitive)
 	if m, ok := v.(map[string]any); ok && len(m) == 0 {
 		return nil
 	}
+	if r.size > maxParameters {
+		return omitted
+	}
 	b, err := json.Marshal(v)
 	if err != nil || len(b) > maxParameters {
-		return json.RawMessage(`{"omitted":true}`)
+		return omitted
 	}
 	return b
 }
 
-func (r *resources) value(n *query.Node, sensitive string) any {
-	if secret.MatchString(n.Name) && !notSecret[n.Name] || n.Name != "" && n.Name == sensitive {
+func (r *resources) value(n *query.Node, sensitive []string) any {
+	if protocol.IsSensitive(n.Name, sensitive) {
 		return hidden
+	}
+	if r.size += len(`"":,`); r.size > maxParameters {
+		return nil
 	}
 	kids := n.Kids()
 	if len(kids) == 0 && n.Kind != query.Map && n.Kind != query.List {
 		if kind := named[n.Name]; kind != "" && n.Value != "" {
-			r.add(kind, n.Value)
-		} else if ids.MatchString(n.Value) && len(n.Value) < 40 {
+			r.add(kind, clip(n.Value))
+		} else if len(n.Value) > 17 && len(n.Value) < 40 && ids.MatchString(n.Value) {
 			r.add("", n.Value)
 		}
 		switch n.Kind {
@@ -281,18 +293,24 @@ func (r *resources) value(n *query.Node, sensitive string) any {
 		case query.Bytes:
 			return len(n.Value)
 		}
+		r.size += len(n.Value)
 		return n.Value
 	}
 	if n.Kind == query.List || n.Kind == query.Form && len(kids) > 0 && kids[0].Name != "" && strings.Trim(kids[0].Name, "0123456789") == "" {
 		out := []any{}
 		for _, k := range kids {
-			out = append(out, r.value(k, sensitive))
+			if out = append(out, r.value(k, sensitive)); r.size > maxParameters {
+				break
+			}
 		}
 		return out
 	}
 	out := map[string]any{}
 	for _, k := range kids {
 		out[strings.ToLower(k.Name[:min(1, len(k.Name))])+k.Name[min(1, len(k.Name)):]] = r.value(k, sensitive)
+		if r.size > maxParameters {
+			break
+		}
 	}
 	return out
 }

@@ -101,7 +101,7 @@ func TestAttributesAndSecrets(t *testing.T) {
 	}
 	_ = f.Close()
 	refused := call("1", "PutParameter", nil)
-	refused.Sensitive = "Value"
+	refused.Sensitive = []string{"Value"}
 	refused.Signs, refused.Code, refused.Who.User, refused.Who.AccessKey = "ssm", "ValidationException", "root", "AK2"
 	refused.Request = &protocol.Request{Protocol: protocol.JSON11, Document: []byte(`{"Name":"/db","Value":"c2VjcmV0"}`)}
 	j.Add(refused)

@@ -48,8 +48,10 @@ type Input interface {
 type Action[C any] struct {
 	Spec
 	Of *Service
-	// Sensitive is a member whose values the audit trail hides, or empty.
-	Sensitive string
+	// Sensitive are the members that the model or the service marks as sensitive. See protocol.IsSensitive.
+	Sensitive []string
+	// Rehearsed is set by Registry.Rehearse.
+	Rehearsed bool
 	// OutputType is the generated structure of the response.
 	OutputType reflect.Type
 
@@ -63,6 +65,7 @@ type Action[C any] struct {
 	awaits   func(C, string) bool
 
 	resources func(C, Input) []Resource
+	registry  *Registry[C]
 }
 
 // Registry holds the actions of all services.
@@ -73,6 +76,7 @@ type Registry[C any] struct {
 	about    map[string]func(C, string, Input) []Resource
 	tags     map[string]tagSource[C]                            // by the service's name in ARNs
 	policies map[string]func(C, arn.ARN) (owner, policy string) // likewise
+	guard    func(C, *Action[C], func() error) error
 }
 
 // NewRegistry returns a registry without actions.
@@ -131,7 +135,7 @@ func HandlePrepared[C any, In Input, Out any](r *Registry[C], s Spec, prepare fu
 		panic(fmt.Sprintf("wire: the response of %s cannot be written in the protocols of %s", s.Name, s.Service))
 	}
 	a := &Action[C]{
-		Spec: s, Of: of, OutputType: output,
+		Spec: s, Of: of, OutputType: output, registry: r, Sensitive: slices.Clip(of.Sensitive[s.Name]),
 		newInput: func() Input { return reflect.New(input).Interface().(Input) },
 		handle: func(c C, in Input) (Output, error) {
 			out, err := handle(c, in.(In))
@@ -187,9 +191,18 @@ func DryRun[C any, In Input](r *Registry[C], name string, try func(C, In) error)
 	r.must(name).try = func(c C, in Input) error { return try(c, in.(In)) }
 }
 
-// Sensitive hides the values of one member of a registered action in the audit trail.
+// Sensitive marks one more member of a registered action as sensitive.
 func (r *Registry[C]) Sensitive(s *Service, action, member string) {
-	r.must(key(s.Name, action)).Sensitive = member
+	a := r.must(key(s.Name, action))
+	a.Sensitive = append(a.Sensitive, member)
+}
+
+// Rehearse has some registered actions tried on a copy of the state before their transaction, as large requests are. Use it
+// for an action that is slow the first time that it sees a small request, and keeps its results in a bounded.Memo.
+func (r *Registry[C]) Rehearse(names ...string) {
+	for _, name := range names {
+		r.must(name).Rehearsed = true
+	}
 }
 
 //go:noinline
@@ -279,7 +292,7 @@ func (a *Action[C]) Read(r *Request) (Input, error) {
 		return nil, err
 	}
 	in := a.newInput()
-	if err := query.Decode(tree, in); err != nil {
+	if err := query.DecodeSensitive(tree, in, a.IsSensitive); err != nil {
 		return nil, err
 	}
 	if token, _ := in.Idempotency(); token != nil && !validToken(*token) {
@@ -290,6 +303,9 @@ func (a *Action[C]) Read(r *Request) (Input, error) {
 	}
 	return in, nil
 }
+
+// IsSensitive reports whether a member's values must stay out of errors, logs and the audit trail.
+func (a *Action[C]) IsSensitive(member string) bool { return protocol.IsSensitive(member, a.Sensitive) }
 
 // HasDryRun reports whether the action has the parameter DryRun.
 func (a *Action[C]) HasDryRun() bool { _, has := a.newInput().AsksDryRun(); return has }
@@ -318,8 +334,23 @@ func (a *Action[C]) Prepare(ctx context.Context, in Input) (any, error) {
 	return a.prepare(ctx, in)
 }
 
-// Call runs the handler.
-func (a *Action[C]) Call(c C, in Input) (Output, error) { return a.handle(c, in) }
+// Guard puts a function around the handlers of all actions that mutate, whoever calls them. It must call run once.
+func (r *Registry[C]) Guard(guard func(c C, a *Action[C], run func() error) error) { r.guard = guard }
+
+// Call runs the handler, inside the registry's guard.
+func (a *Action[C]) Call(c C, in Input) (out Output, err error) {
+	if !a.Mutates || a.registry.guard == nil {
+		return a.handle(c, in)
+	}
+	err = a.registry.guard(c, a, func() (err error) {
+		out, err = a.handle(c, in)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
 
 // Replay answers a repeated client token from what the first call made; ok is false
 // if the action has no way of its own.

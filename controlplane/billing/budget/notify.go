@@ -35,10 +35,10 @@ func notify(tx *store.Tx, b *model.Budget, n model.BudgetNotification, s Status)
 	m := message(tx, b, n.Threshold, s)
 	for _, to := range n.Subscribers {
 		if to.Type == Email {
-			err = eventbus.Mail(tx, model.Owned{Account: b.Account}, to.Address, m)
+			err = eventbus.Mail(tx, model.Owned{Account: b.Account}, to.Address, m, !b.Operator && ptr.Val(store.Accounts.Get(tx, b.Account)).Limited)
 		} else {
 			topic, _ := arn.Parse(to.Address) // its owner was checked when it was subscribed
-			m.TopicARN = to.Address
+			m.TopicARN, m.From = to.Address, eventbus.Sender{Service: "budgets", Source: arn.Of("budgets", "", b.Account, "budget/"+b.Name)}
 			_, err = eventbus.Publish(tx, model.Owned{Account: topic.Account, Region: topic.Region}, m, nil)
 		}
 		if err != nil && !errors.Is(err, eventbus.ErrNoTopic) && !errors.Is(err, eventbus.ErrBacklog) {

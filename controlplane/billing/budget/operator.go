@@ -119,8 +119,8 @@ func Blocked(r store.Reader, account string, now time.Time) bool {
 	return b != nil && now.Before(b.BlockedUntil)
 }
 
-// CheckLaunch returns the error for a launch or start in a blocked account.
-func CheckLaunch(tx *store.Tx, account string) error {
+// Check returns an error if the account has used up the operator's budget, and so must not start or enlarge anything.
+func Check(tx *store.Tx, account string) error {
 	if !Blocked(tx, account, tx.Now()) {
 		return nil
 	}
@@ -129,8 +129,36 @@ func CheckLaunch(tx *store.Tx, account string) error {
 		report.Readable(b.Limit), UnitOf(tx, b), untilWhen(b))
 }
 
+// CheckPurchase returns an error unless the operator's budget covers a commitment that is not stored yet. The budget must
+// have room for its upfront fee, and for the hourly fees of all commitments until the budget's period ends.
+func CheckPurchase(tx *store.Tx, c *model.Commitment) error {
+	b := Of(tx, c.Account)
+	if err := Check(tx, c.Account); err != nil || b == nil || !b.Stops {
+		return err
+	}
+	s, err := Measure(tx, b, "", tx.Now())
+	if err != nil || !s.Period.Contains(tx.Now()) {
+		return err
+	}
+
+	hourlyFees := func(c *model.Commitment) float64 {
+		left := min(c.End.Sub(tx.Now()), s.Period.End.Sub(tx.Now()))
+		return max(left.Hours(), 0) * c.RecurringFee() * float64(c.Count)
+	}
+	cost, left := c.UpfrontFee()*float64(c.Count)+hourlyFees(c), s.Limit-s.Actual
+	for other := range store.Commitments.By(tx, "account", c.Account) {
+		left -= hourlyFees(other)
+	}
+	if cost <= left {
+		return nil
+	}
+	return apierr.New("BudgetExceeded", "The purchase costs %s %s in this budget period, but only %s %[2]s of the account's budget are left. "+
+		"Ask the operator to raise the budget.", report.Readable(cost), s.Unit, report.Readable(max(left, 0)))
+}
+
 func untilWhen(b *model.Budget) string {
-	const text = "Instances cannot be launched or started until the operator raises the budget"
+	const text = "Instances cannot be launched or started, and nothing else that costs money can be created, " +
+		"until the operator raises the budget"
 	if !b.BlockedUntil.Before(NoEnd) {
 		return text + "."
 	}

@@ -70,9 +70,6 @@ func Quote(prices price.List, o *model.Offering) *model.Commitment {
 
 // Buy starts a quoted commitment now. limitCode is the service's error code for too many commitments.
 func Buy(tx *store.Tx, c *model.Commitment, limitCode string) error {
-	if budget.Blocked(tx, c.Account, tx.Now()) {
-		return apierr.New("BudgetExceeded", "This account has used up its budget. Ask the operator to raise it before you buy anything.")
-	}
 	count := 0
 	for range store.Commitments.By(tx, "account", c.Account) {
 		count++
@@ -82,6 +79,9 @@ func Buy(tx *store.Tx, c *model.Commitment, limitCode string) error {
 			"including those that ended in the last %d months.", MaxPerAccount, ledger.DailyMonths)
 	}
 	c.ID, c.Start, c.End = ids.UUID(), tx.Now(), tx.Now().Add(c.Offering.Term)
+	if err := budget.CheckPurchase(tx, c); err != nil {
+		return err
+	}
 	return ledger.Commit(tx, c)
 }
 

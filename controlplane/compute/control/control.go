@@ -49,7 +49,8 @@ const scans = 60
 func (c *Control) loops() []reconcile.Loop {
 	soon := [2]time.Duration{100 * time.Millisecond, 5 * time.Second}
 	return []reconcile.Loop{
-		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4},
+		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4,
+			Account: store.Instances.Account},
 		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
 		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
 		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
@@ -120,6 +121,9 @@ func (c *Control) Run(ctx context.Context) {
 			Name: l.Name, Keys: func() iter.Seq[string] { return l.Keys(c.DB.Stale()) },
 			Do:     func(ctx context.Context, key string) (time.Duration, error) { return l.Do(ctx, c.DB, key, c.now()) },
 			Resync: time.Duration(max(l.Rarely, 1)) * c.Resync, Workers: max(l.Workers, 1), Timeout: cmp.Or(l.Timeout, 10*time.Second), Backoff: l.Backoff, Log: c.Log,
+		}
+		if l.Account != nil {
+			running[n].Share = func(key string) string { return l.Account(c.DB.Stale(), key) }
 		}
 	}
 	var all sync.WaitGroup

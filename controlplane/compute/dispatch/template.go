@@ -14,7 +14,8 @@ import (
 func (a *assigner) templates(h *model.Host) {
 	for f := range store.FastLaunches.By(a.r, "region", h.Region) {
 		image := store.Images.Get(a.r, f.Image)
-		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || !h.RunsGuests() || f.MemoryMiB > h.MemoryMiB {
+		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || !h.RunsGuests() || f.MemoryMiB > h.MemoryMiB ||
+			store.Accounts.Get(a.r, f.Account).Locked() {
 			continue
 		}
 		t := &agentpb.Template{

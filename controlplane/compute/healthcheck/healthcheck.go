@@ -41,7 +41,8 @@ type progress struct {
 // Loop returns the control loop.
 func (c *Checker) Loop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "health check", Keys: keys, Do: c.reconcile, Hint: hint, Rarely: 60, Workers: 256, Timeout: 30 * time.Second,
+		Name: "health check", Keys: keys, Do: c.reconcile, Hint: hint, Rarely: 60, Workers: 256,
+		Account: store.DNSHealthChecks.Account, Timeout: 30 * time.Second,
 		Backoff: [2]time.Duration{time.Second, 10 * time.Second},
 	}
 }

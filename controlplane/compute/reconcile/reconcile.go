@@ -19,6 +19,9 @@ type Loop struct {
 	// Hint passes on the keys for which a written row may have made something due, so that they need
 	// not wait for the next look. Nil is none.
 	Hint func(v store.View, w store.Write, hint func(key string))
+	// Account returns the account that a key belongs to, or "". Accounts take turns, so one account's slow keys do not hold up
+	// another's. A table's method Account fits. Every loop with several Workers needs it.
+	Account func(r store.Reader, key string) string
 	// Rarely is how many times Resync lies between two looks at all keys; 0 is 1.
 	Rarely  int
 	Workers int              // how many keys at once; 0 is 1

@@ -21,7 +21,8 @@ const Schema = 12
 // Loop returns the control loop that enforces the limits. Its keys are the instances that have a limit. It keeps nothing in
 // memory, so a new leader continues where the old one stopped. If metrics is nil, no instance is idle.
 func Loop(metrics metric.Reader) reconcile.Loop {
-	return reconcile.Loop{Name: "run limit", Keys: limited, Hint: hint, Do: enforcer{metrics}.do, Rarely: 600, Workers: 4}
+	return reconcile.Loop{Name: "run limit", Keys: limited, Hint: hint, Do: enforcer{metrics}.do, Rarely: 600, Workers: 4,
+		Account: store.Instances.Account}
 }
 
 func runningIn(r store.Reader, account string) iter.Seq[*model.Instance] {

@@ -13,6 +13,8 @@ const (
 	keepHistory = 30 * 24 * time.Hour
 	maxHistory  = 200 // entries of one alarm: the newest stay
 	maxData     = 4095
+
+	maxHistoryBytes = 16 << 20 // of an account
 )
 
 // note writes something down in an alarm's history, and forgets what is too old.
@@ -29,8 +31,9 @@ func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
 	}
 	owner, name := store.Key(a.Account, a.Region), ID(a.Owned, a.Name)
 	var old []string
+	full := store.AlarmHistory.Bytes(tx, a.Account) > maxHistoryBytes
 	for h := range store.AlarmHistory.From(tx, owner) {
-		if h.Owned != a.Owned || tx.Now().Sub(h.At) < keepHistory || len(old) == 10 {
+		if h.Owned != a.Owned || tx.Now().Sub(h.At) < keepHistory && !full || len(old) == 10 {
 			break
 		}
 		old = append(old, h.ID)

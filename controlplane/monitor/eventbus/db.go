@@ -22,36 +22,47 @@ type DB struct {
 
 	mu    sync.Mutex
 	watch map[chan []*model.Event]bool
-	wake  chan struct{}
+	// wake says that there are new events, and deliverable that a delivery may be able to start.
+	wake, deliverable chan struct{}
 
 	failures failures
 }
 
 // Wrap returns a DB over another.
 func Wrap(db store.DB) *DB {
-	return &DB{DB: db, watch: map[chan []*model.Event]bool{}, wake: make(chan struct{}, 1)}
+	return &DB{DB: db, watch: map[chan []*model.Event]bool{}, wake: make(chan struct{}, 1), deliverable: make(chan struct{}, 1)}
 }
 
 // Update implements store.DB.
 func (d *DB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
-	var all []*model.Event
+	var (
+		all    []*model.Event
+		queued bool
+	)
 	err := d.DB.Update(ctx, m, func(tx *store.Tx) error {
+		before := store.Deliveries.Len(tx)
 		if err := fn(tx); err != nil {
 			return err
 		}
-		all = changeEvents(tx)
+		all, queued = changeEvents(tx), store.Deliveries.Len(tx) > before
 		return Keep(tx, all...)
 	})
 	if err == nil && len(all) > 0 {
 		d.tell(all)
 	}
+	if err == nil && queued {
+		signal(d.deliverable)
+	}
 	return err
 }
 
-// Keep writes events down for the rules of their accounts, if there are any.
+// HasRoom reports whether an account may have more events that wait for its rules.
+func HasRoom(r store.Reader, account string) bool { return store.Events.Bytes(r, account) < 16<<20 }
+
+// Keep writes events down for the rules of their accounts, if there are any. It drops those for which there is no room.
 func Keep(tx *store.Tx, all ...*model.Event) error {
 	for _, e := range all {
-		if !store.EventRules.Has(tx, "listens", store.Key(e.Account, e.Region)) {
+		if !store.EventRules.Has(tx, "listens", store.Key(e.Account, e.Region)) || !HasRoom(tx, e.Account) {
 			continue
 		}
 		if err := store.Events.Put(tx, e); err != nil {
@@ -61,11 +72,15 @@ func Keep(tx *store.Tx, all ...*model.Event) error {
 	return nil
 }
 
-func (d *DB) tell(all []*model.Event) {
+func signal(c chan<- struct{}) {
 	select {
-	case d.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
+}
+
+func (d *DB) tell(all []*model.Event) {
+	signal(d.wake)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for w := range d.watch {

@@ -118,12 +118,12 @@ func TestAtLeastOnceOverLeaders(t *testing.T) {
 			t.Fatalf("%d deliveries wait", n)
 		}
 		next := leader()
-		next.Work(t.Context())
+		next.work(t.Context())
 		if n := len(slices.Collect(store.Deliveries.List(db.Stale()))); n != 1 {
 			t.Errorf("%d deliveries wait for the target that failed", n)
 		}
 		time.Sleep(2 * time.Second)
-		next.Work(t.Context())
+		next.work(t.Context())
 		for _, name := range []string{"out", "r"} {
 			if b, err := os.ReadFile(filepath.Join(dir, name)); err != nil || strings.Count(string(b), `"n":1`) != 1 || strings.Contains(string(b), `"n":2`) {
 				t.Errorf("%s has %q, %v", name, b, err)
@@ -144,8 +144,8 @@ func TestSchedules(t *testing.T) {
 		put(t, db, func(tx *store.Tx) error { return store.EventRules.Put(tx, r) })
 		b := &Bus{DB: db, Targets: &Targets{Operator: operator, Dir: dir}, Log: slog.New(slog.DiscardHandler)}
 		ticks := func() int {
-			b.Work(t.Context())
-			b.Work(t.Context())
+			b.work(t.Context())
+			b.work(t.Context())
 			out, _ := os.ReadFile(filepath.Join(dir, "ticks"))
 			return strings.Count(string(out), `"Scheduled Event"`)
 		}

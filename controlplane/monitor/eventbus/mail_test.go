@@ -237,7 +237,7 @@ func TestLastError(t *testing.T) {
 		b := &Bus{DB: db, Targets: &Targets{Operator: operator, Dir: obstacle}, Log: slog.New(slog.NewTextHandler(&log, nil))}
 		var id string
 		for try := 1; try <= 2; try++ {
-			b.Work(t.Context())
+			b.work(t.Context())
 			d := slices.Collect(store.Deliveries.List(db.Stale()))[0]
 			if id = d.ID; d.Tries != try || !strings.Contains(db.LastError(id), "not a directory") || strings.Count(log.String(), "not a directory") != 1 {
 				t.Errorf("after %d tries: error %q, log %q", d.Tries, db.LastError(id), &log)
@@ -247,7 +247,7 @@ func TestLastError(t *testing.T) {
 		if err := os.Remove(obstacle); err != nil {
 			t.Fatal(err)
 		}
-		if b.Work(t.Context()); db.LastError(id) != "" {
+		if b.work(t.Context()); db.LastError(id) != "" {
 			t.Errorf("after the delivery: %q", db.LastError(id))
 		}
 	})

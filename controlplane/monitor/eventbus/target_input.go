@@ -8,12 +8,29 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 
+	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
+// maxInput limits what a template produces.
+const maxInput = 256 << 10
+
+var errLargeInput = errors.New("the output of the input template exceeds 256 KiB")
+
+// source is an event's JSON, which is decoded once for all targets.
+type source struct {
+	text    []byte
+	decoded func() (pattern.Event, error)
+}
+
+func newSource(text []byte) source {
+	return source{text, sync.OnceValues(func() (pattern.Event, error) { return pattern.Decode(text) })}
+}
+
 // targetInput returns what a target receives for an event: a constant, a part of the event, a filled template, or the whole event.
-func targetInput(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
+func targetInput(r *model.EventRule, t *model.EventTarget, event source) ([]byte, error) {
 	switch {
 	case t.Input != "":
 		return []byte(t.Input), nil
@@ -26,32 +43,31 @@ func targetInput(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte
 	case t.Template != "":
 		return transform(r, t, event)
 	}
-	return event, nil
+	return event.text, nil
 }
 
 var (
 	stepForm = regexp.MustCompile(`^(?:\.([A-Za-z0-9_-]+)|\[(\d{1,6})\]|\['([^']+)'\])`)
-	variable = regexp.MustCompile(`<[A-Za-z0-9_.-]+>`)
+	variable = regexp.MustCompile(`^<[A-Za-z0-9_.-]+>`)
 )
 
 // CheckPath reports what is wrong with a path such as $.detail.state.
 func CheckPath(path string) error {
-	_, err := at([]byte("{}"), path)
+	_, err := at(newSource([]byte("{}")), path)
 	return err
 }
 
 // at returns the part of an event that a path names; nil if it is not there.
-func at(event []byte, path string) (any, error) {
+func at(event source, path string) (any, error) {
 	rest, ok := strings.CutPrefix(path, "$")
 	if !ok {
 		return nil, fmt.Errorf("invalid path %q: it must start with $, as in $.detail.state", path)
 	}
-	d := json.NewDecoder(bytes.NewReader(event))
-	d.UseNumber()
-	var v any
-	if err := d.Decode(&v); err != nil {
+	decoded, err := event.decoded()
+	if err != nil {
 		return nil, err
 	}
+	var v any = map[string]any(decoded)
 	for rest != "" {
 		m := stepForm.FindStringSubmatch(rest)
 		if m == nil {
@@ -73,8 +89,9 @@ func at(event []byte, path string) (any, error) {
 }
 
 // transform fills a template. Within a string of it a text is put as it is, elsewhere as JSON.
-func transform(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, error) {
-	values := map[string]any{"aws.events.rule-arn": RuleARN(r), "aws.events.rule-name": r.Name, "aws.events.event": json.RawMessage(event), "aws.events.event.json": json.RawMessage(event)}
+func transform(r *model.EventRule, t *model.EventTarget, event source) ([]byte, error) {
+	whole := json.RawMessage(event.text)
+	values := map[string]any{"aws.events.rule-arn": RuleARN(r), "aws.events.rule-name": r.Name, "aws.events.event": whole, "aws.events.event.json": whole}
 	for name, path := range t.Paths {
 		v, err := at(event, path)
 		if err != nil {
@@ -87,8 +104,8 @@ func transform(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, 
 	}
 	var out bytes.Buffer
 	inText := false
-	for s := t.Template; s != ""; {
-		if where := variable.FindStringIndex(s); where != nil && where[0] == 0 {
+	for s := t.Template; s != "" && out.Len() <= maxInput; {
+		if where := variable.FindStringIndex(s); where != nil {
 			if v, ok := values[s[1:where[1]-1]]; ok {
 				b, err := json.Marshal(v)
 				if err != nil {
@@ -116,8 +133,8 @@ func transform(r *model.EventRule, t *model.EventTarget, event []byte) ([]byte, 
 		out.WriteByte(s[0])
 		s = s[1:]
 	}
-	if out.Len() > 256<<10 {
-		return nil, errors.New("the output of the input template exceeds 256 KiB")
+	if out.Len() > maxInput {
+		return nil, errLargeInput
 	}
 	return out.Bytes(), nil
 }

@@ -42,6 +42,8 @@ type Targets struct {
 	once   sync.Once
 	client *http.Client
 	files  sync.Mutex
+
+	unasked unaskedMail
 }
 
 // The ARN of one of Mica's own targets is one of these prefixes, followed by a name or a URL.
@@ -113,7 +115,7 @@ func (t *Targets) Send(ctx context.Context, r *model.EventRule, to *model.EventT
 	if err := t.Check(r.Account, to.ARN); err != nil {
 		return final(err)
 	}
-	body, err := targetInput(r, to, event)
+	body, err := targetInput(r, to, newSource(event))
 	if err != nil {
 		return final(err)
 	}

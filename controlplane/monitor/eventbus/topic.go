@@ -10,9 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ids"
 )
 
@@ -25,7 +27,35 @@ type Message struct {
 	Message           string
 	Timestamp         string
 	MessageAttributes map[string]Attribute `json:",omitempty"`
+
+	// From is set if a service publishes the message. A user's request has already been authorized.
+	From Sender `json:"-"`
 }
+
+// Sender is a service, such as cloudwatch, and the ARN of the resource for which it publishes.
+type Sender struct{ Service, Source string }
+
+// isDenied reports whether a topic's policy has a Deny for a service. Within an account, services need no Allow.
+func (s Sender) isDenied(t *model.Topic) bool {
+	document := t.Attributes["Policy"]
+	if s.Service == "" || document == "" {
+		return false
+	}
+	parsed, err := topicPolicies.Get(func() (*policy.Policy, error) { return policy.Parse(policy.Resource, document) }, document)
+	if err != nil { // earlier releases stored any JSON
+		return false
+	}
+
+	service := s.Service + ".amazonaws.com"
+	source, _ := arn.Parse(s.Source)
+	request := &policy.Request{
+		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: "sns:Publish", Resource: t.ID,
+		Context: policy.ServiceContext(service, source.Account, s.Source),
+	}
+	return policy.Decide(request, &policy.Policies{Resource: &policy.Attached{Policy: parsed}}).Effect == policy.ExplicitDeny
+}
+
+var topicPolicies = bounded.Memo[*policy.Policy]{Size: 64}
 
 // Attribute is something that the publisher says about a message.
 type Attribute struct{ Type, Value string }
@@ -38,8 +68,20 @@ const (
 // Errors of Publish, after which nothing was written.
 var (
 	ErrNoTopic = errors.New("the topic does not exist")
-	ErrBacklog = fmt.Errorf("the account already has %d messages and events waiting for delivery", maxUnsent)
+	// ErrDenied is also an ErrNoTopic, because the service cannot use the topic either way.
+	ErrDenied  = fmt.Errorf("the topic's policy denies the service, as if %w", ErrNoTopic)
+	ErrBacklog = fmt.Errorf("the account already has %d messages and events, or %d MiB, waiting for delivery", maxUnsent, maxUnsentBytes>>20)
 )
+
+// These limit an account's deliveries that wait for their targets.
+const (
+	maxUnsent      = 10_000
+	maxUnsentBytes = 32 << 20
+)
+
+func hasBacklog(r store.Reader, account string) bool {
+	return store.Deliveries.Count(r, "account", account) >= maxUnsent || store.Deliveries.Bytes(r, account) >= maxUnsentBytes
+}
 
 // IsTopicOf reports whether an ARN has the form of one of an account's topics in a region.
 func IsTopicOf(owner model.Owned, text string) bool {
@@ -58,8 +100,10 @@ func parseTopic(text string) (arn.ARN, bool) {
 func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string) (id string, err error) {
 	if t := store.Topics.Get(tx, m.TopicARN); t == nil || t.Owned != owner {
 		return "", ErrNoTopic
+	} else if m.From.isDenied(t) {
+		return "", ErrDenied
 	}
-	if store.Deliveries.Count(tx, "account", owner.Account) >= maxUnsent {
+	if hasBacklog(tx, owner.Account) {
 		return "", ErrBacklog
 	}
 	m.Type, m.MessageID = notification, ids.UUID()
@@ -76,10 +120,10 @@ func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string
 }
 
 // Notify publishes a value as JSON. It is for what a service reports by itself, which a missing topic or a backlog must not stop.
-func Notify(tx *store.Tx, owner model.Owned, topic, subject string, value any) error {
+func Notify(tx *store.Tx, owner model.Owned, from Sender, topic, subject string, value any) error {
 	text, err := json.Marshal(value)
 	if err == nil {
-		_, err = Publish(tx, owner, Message{TopicARN: topic, Subject: subject, Message: string(text)}, nil)
+		_, err = Publish(tx, owner, Message{TopicARN: topic, Subject: subject, Message: string(text), From: from}, nil)
 	}
 	if errors.Is(err, ErrNoTopic) || errors.Is(err, ErrBacklog) {
 		return nil
@@ -89,7 +133,7 @@ func Notify(tx *store.Tx, owner model.Owned, topic, subject string, value any) e
 
 // AskToConfirm has a new subscription's token mailed to its address.
 func AskToConfirm(tx *store.Tx, s *model.Subscription) error {
-	if store.Deliveries.Count(tx, "account", s.Account) >= maxUnsent {
+	if hasBacklog(tx, s.Account) {
 		return ErrBacklog
 	}
 	return enqueue(tx, s, Message{Type: confirmation, MessageID: ids.UUID(), TopicARN: s.Topic})
@@ -106,7 +150,7 @@ func enqueue(tx *store.Tx, s *model.Subscription, m Message) error {
 
 // Post has a webhook get a JSON document. An error means that nothing was written.
 func Post(tx *store.Tx, owner model.Owned, webhook string, document []byte) error {
-	if store.Deliveries.Count(tx, "account", owner.Account) >= maxUnsent {
+	if hasBacklog(tx, owner.Account) {
 		return ErrBacklog
 	}
 	return store.Deliveries.Put(tx, &model.Delivery{ID: ids.UUID(), Owned: owner, Target: webhook, Event: string(document), Made: tx.Now(), Next: tx.Now()})
@@ -125,6 +169,8 @@ func (t *Targets) toSubscriber(ctx context.Context, s *model.Subscription, text 
 		return errors.New("the key that encrypted the endpoint is not available on this server")
 	}
 	switch {
+	case m.Type == confirmation && !t.unasked.allow(s.Account):
+		return errUnasked
 	case m.Type == confirmation:
 		return t.Mail.Send(ctx, s.Endpoint, "Confirm your subscription", fmt.Sprintf("This address was subscribed to the topic\n%s\n\nTo confirm, run this command or forward it to the person who subscribed you:\n\n"+
 			"aws sns confirm-subscription --region %s --topic-arn %[1]s --token %[3]s\n\nIf you do not want to subscribe, ignore this email.\n", s.Topic, s.Region, s.Token))

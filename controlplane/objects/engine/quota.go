@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"strings"
 	"sync"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/versity/versitygw/backend"
+	"github.com/versity/versitygw/s3err"
 	"github.com/versity/versitygw/s3response"
 
 	"github.com/micacloud/mica/controlplane/objects"
@@ -138,9 +140,23 @@ func (m *metered) AbortMultipartUpload(ctx context.Context, in *s3.AbortMultipar
 	return m.store.AbortMultipartUpload(ctx, in)
 }
 
+// DeleteObject counts a delete marker. Without room, it still hides an object behind a marker, but adds no marker to a marker.
 func (m *metered) DeleteObject(ctx context.Context, in *s3.DeleteObjectInput) (*s3.DeleteObjectOutput, error) {
-	defer m.settle(*in.Bucket, 0)
+	size := int64(0)
+	if ptr.Val(in.VersionId) == "" && ticketOf(ctx).Versioning != "" {
+		if m.reserve(ctx, *in.Bucket, minCharge) == nil {
+			size = minCharge
+		} else if _, err := m.HeadObject(ctx, &s3.HeadObjectInput{Bucket: in.Bucket, Key: in.Key}); isMissing(err) {
+			return &s3.DeleteObjectOutput{}, nil
+		}
+	}
+	defer m.settle(*in.Bucket, size)
 	return m.store.DeleteObject(ctx, in)
+}
+
+func isMissing(err error) bool {
+	e, ok := errors.AsType[s3err.APIError](err)
+	return ok && e.HTTPStatusCode == http.StatusNotFound
 }
 
 func (m *metered) DeleteBucket(ctx context.Context, bucket string) error {

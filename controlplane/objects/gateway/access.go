@@ -2,7 +2,10 @@ package gateway
 
 import (
 	"net/http"
+	"net/url"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/objects"
@@ -13,25 +16,77 @@ import (
 // headerKeys are the headers that are also condition keys, after "s3:".
 var headerKeys = []string{"x-amz-acl", "x-amz-metadata-directive", "x-amz-storage-class", "x-amz-website-redirect-location", "if-match", "if-none-match"}
 
+// maxKeyValue limits what policies match their patterns against. It has room for a bucket's name and an object's key.
+const maxKeyValue = 2048
+
 func (x *exchange) authorize() error {
+	if err := x.takeTags(); err != nil {
+		return err
+	}
+	if x.out.Source != nil {
+		if err := x.authorizeSource(); err != nil {
+			return err
+		}
+	}
+
 	own, err := x.permission(x.op, x.bucket, x.out.Key, x.out.Query.Get("versionId"))
 	if err != nil {
 		return err
 	}
 	x.addRequestKeys(own.Keys)
+	for name, values := range own.Keys {
+		if slices.ContainsFunc(values, func(v string) bool { return len(v) > maxKeyValue }) {
+			return invalid("The value of %s is longer than %d bytes.", apierr.Clip(strings.TrimPrefix(name, "s3:")), maxKeyValue)
+		}
+	}
 	needs := []wire.Resource{own}
 	if x.op.creates && len(x.tags) > 0 {
 		own.Action = "s3:PutObjectTagging"
 		needs = append(needs, own)
 	}
-	if s := x.out.Source; s != nil {
-		read, err := x.permission(operations["GetObject"], x.source, s.Key, s.Version)
-		if err != nil {
+	return x.env.Require(x.Call, needs...)
+}
+
+// authorizeSource checks the reading side of a copy. If the copy keeps the source's tags, they become the request's tags.
+// The copy then needs the permission to set them, and the engine stores exactly the tags that policies saw.
+func (x *exchange) authorizeSource() error {
+	s := x.out.Source
+	read, err := x.permission(operations["GetObject"], x.source, s.Key, s.Version)
+	if err == nil {
+		err = x.env.Require(x.Call, read)
+	}
+	if err != nil {
+		return err
+	}
+
+	tags, err := x.source.ObjectTags(x.Call, s.Key, s.Version)
+	switch {
+	case err != nil && apierr.From(err).Status >= http.StatusInternalServerError:
+		return err
+	case err != nil: // there is no such object, which the engine will report
+		if err := x.mayLearnAbsence(x.source, s.Key); err != nil {
 			return err
 		}
-		needs = append(needs, read)
 	}
-	return x.env.Require(x.Call, needs...)
+	if directive := x.out.Header.Get("X-Amz-Tagging-Directive"); !x.op.creates || directive != "" && directive != "COPY" {
+		return nil
+	}
+
+	encoded := url.Values{}
+	for key, value := range tags {
+		x.tags[key] = value
+		encoded.Set(key, value)
+	}
+	x.out.Header.Set("X-Amz-Tagging-Directive", "REPLACE")
+	if len(tags) == 0 {
+		return nil
+	}
+	x.out.Header.Set("X-Amz-Tagging", encoded.Encode())
+	readTags, err := x.permission(operations["GetObjectTagging"], x.source, s.Key, s.Version)
+	if err != nil {
+		return err
+	}
+	return x.env.Require(x.Call, readTags)
 }
 
 // permission returns what an operation needs on an object, or on the bucket if key is empty.
@@ -82,6 +137,6 @@ func (x *exchange) addRequestKeys(keys map[string][]string) {
 }
 
 // mayLearnAbsence returns an error unless the caller may list the key. Other callers must not learn that it does not exist.
-func (x *exchange) mayLearnAbsence() error {
-	return x.env.Require(x.Call, s3.Permission(x.Call, "ListBucket", x.bucket.Bucket, "").With("s3:prefix", x.out.Key))
+func (x *exchange) mayLearnAbsence(b *objects.Bucket, key string) error {
+	return x.env.Require(x.Call, s3.Permission(x.Call, "ListBucket", b.Bucket, "").With("s3:prefix", key))
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 )
 
@@ -175,4 +176,51 @@ func TestBucketTagsThroughS3Control(t *testing.T) {
 		c.equal(c.ok(step[0], step[1], headers...).all("Key"), step[2])
 	}
 	c.equal(c.ok("GET /data?tagging", "").all("Key"), "stage")
+}
+
+func TestACopyNeedsThePermissionsOfWhatItImplies(t *testing.T) {
+	c := newCloud(t)
+	c.ok("PUT /data/tagged", "a", "x-amz-tagging: public=yes")
+	const source, onObjects = "x-amz-copy-source: data/tagged", `{"Effect":"Allow","Action":"s3:*Object*","Resource":"*"}`
+	ann := c.user("ann", onObjects, servicetest.DenyOn("s3:PutObjectTagging", "*"))
+	ann.fails("AccessDenied", "PUT /data/copy", "", source)
+	ann.ok("PUT /data/copy", "", source, "x-amz-tagging-directive: REPLACE")
+	c.equal(c.ok("GET /data/copy?tagging", "").all("Key"), "")
+	c.user("bob", onObjects, servicetest.DenyIf("StringEquals", "s3:RequestObjectTag/public", "yes")).fails("AccessDenied", "PUT /data/copy", "", source)
+	c.user("cy", onObjects).ok("PUT /data/copy", "", source)
+	c.equal(c.ok("GET /data/copy?tagging", "").all("Key"), "public")
+
+	ann.fails("AccessDenied", "PUT /data/copy", "", "x-amz-copy-source: data/absent")
+	c.fails("NoSuchKey", "PUT /data/copy", "", "x-amz-copy-source: data/absent")
+}
+
+func TestPoliciesSeeTheReferer(t *testing.T) {
+	c := newCloud(t)
+	c.ok("PUT /data/key", "a")
+	ann := c.user("ann", `{"Effect":"Allow","Action":"s3:*","Resource":"*"}`, servicetest.DenyIf("StringLike", "aws:Referer", "https://other.example/*"))
+	ann.ok("GET /data/key", "", "Referer: https://own.example/")
+	ann.fails("AccessDenied", "GET /data/key", "", "Referer: https://other.example/page")
+}
+
+func TestRequestsPastALimit(t *testing.T) {
+	c := newCloud(t)
+	c.fails("InvalidArgument", "PUT /data/key?uploadId=a&partNumber=4294967297", "x")
+	c.fails("BadRequest", "PUT /data/key", "x", "x-amz-tagging: a=&b=&c=&d=&e=&f=&g=&h=&i=&j=&k=")
+	c.fails("InvalidArgument", "PUT /data?lifecycle", "<LifecycleConfiguration><Rule><Status>Enabled</Status><Prefix>"+strings.Repeat("x", 1025)+
+		"</Prefix><Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>")
+	c.fails("MalformedXML", "POST /data?delete", "<Delete>"+strings.Repeat("<Object/>", 400_000)+"</Delete>")
+}
+
+func TestAFullAccountCanDeleteButAddsNoMoreMarkers(t *testing.T) {
+	c := newCloud(t)
+	c.setVersioning("Enabled")
+	c.ok("PUT /data/key", "a")
+	b := c.bucket()
+	b.Limit = new(int64(0))
+	for _, key := range []string{"key", "key", "absent"} {
+		_, err := b.Call(t.Context(), objects.ForVersion("DeleteObject", http.MethodDelete, key, ""), nil)
+		must(t, err)
+	}
+	c.fails("NoSuchKey", "GET /data/key", "")
+	c.equal(fmt.Sprint(strings.Count(c.ok("GET /data?versions", "").body, "<DeleteMarker>")), "1")
 }

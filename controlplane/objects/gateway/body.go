@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/md5"
 	"encoding/base64"
-	"io"
 	"net/http"
 	"regexp"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 const (
@@ -20,7 +20,9 @@ const (
 	maxUpload = 5 << 30
 	// maxDocument has room for 10,000 parts with checksums, or 1,000 long keys.
 	maxDocument = 4 << 20
-	// smallDocument is the size up to which a document does not count for documentMemory.
+	// maxElements has room for the same: a part has up to four.
+	maxElements = 50_000
+	// smallDocument is the limit for anonymous callers, and for a body of unknown length.
 	smallDocument = 64 << 10
 	// stallLimit is how long a client may send or read nothing. A transfer as a whole has no time limit.
 	stallLimit = time.Minute
@@ -81,18 +83,17 @@ func (x *exchange) readDocument() (err error) {
 	if limit > maxDocument || limit > smallDocument && x.Identity.IsNobody() {
 		return apierr.New("MaxMessageLengthExceeded", "The request's XML is too large.")
 	}
-	if limit > smallDocument {
-		if !x.documents.TryAcquire(limit) {
-			return apierr.WithStatus(http.StatusServiceUnavailable, "SlowDown", "Too many large requests are in progress. Try again shortly.")
-		}
-		x.held = limit
-	}
-	if x.document, err = io.ReadAll(http.MaxBytesReader(x.w, x.Request.Body, limit)); err != nil {
+	if x.document, err = x.ReadBody(limit); apierr.Is(err, "Unavailable") {
+		return apierr.WithStatus(http.StatusServiceUnavailable, "SlowDown", "Too many large requests are in progress. Try again shortly.")
+	} else if err != nil {
 		return errIncomplete
 	}
 	sum := md5.Sum(x.document)
 	if want := x.Request.Header.Get("Content-Md5"); want != "" && want != base64.StdEncoding.EncodeToString(sum[:]) {
 		return apierr.New("BadDigest", "The Content-MD5 you specified did not match what we received.")
+	}
+	if bounded.CheckXML(x.document, maxElements) != nil { // the engine parses it too
+		return apierr.New("MalformedXML", "The XML is malformed, or has more than %d elements.", maxElements)
 	}
 	x.out.Body, x.out.Length = bytes.NewReader(x.document), int64(len(x.document))
 	return x.Signature.CheckBody(x.document)

@@ -9,10 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 const (
 	maxDeletions = 1000 // S3's limit
+	// maxDeletionElements has room for all members of each deletion.
+	maxDeletionElements = 7 * maxDeletions
 	// parallelDeletions lets deletions share the file system's commits.
 	parallelDeletions = 16
 )
@@ -37,21 +40,28 @@ func (x *exchange) deleteObjects() error {
 		Objects []deletion `xml:"Object"`
 		Quiet   bool
 	}
-	if xml.Unmarshal(x.document, &in) != nil || len(in.Objects) == 0 {
-		return errMalformedXML
+	var refusals []error
+	err := x.Work(len(x.document), func() error {
+		if bounded.UnmarshalXML(x.document, maxDeletionElements, &in) != nil || len(in.Objects) == 0 || len(in.Objects) > maxDeletions {
+			return apierr.New("MalformedXML", "The request must be well-formed XML that names 1 to %d objects.", maxDeletions)
+		}
+		for _, d := range in.Objects {
+			refusals = append(refusals, x.mayDelete(d))
+		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
-	if len(in.Objects) > maxDeletions {
-		return apierr.New("MalformedXML", "One request can delete at most %d objects.", maxDeletions)
-	}
+
 	x.liftDeadlines()
 	results := make([]deletionResult, len(in.Objects))
 	x.keepWaiting(func() {
 		var all errgroup.Group
 		all.SetLimit(parallelDeletions)
 		for i, d := range in.Objects {
-			refusal := x.mayDelete(d)
 			all.Go(func() error {
-				results[i] = x.deleteOne(d, refusal)
+				results[i] = x.deleteOne(d, refusals[i])
 				return nil
 			})
 		}

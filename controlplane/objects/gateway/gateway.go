@@ -6,26 +6,21 @@ import (
 	"net/http"
 	"net/url"
 
-	"golang.org/x/sync/semaphore"
-
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
+	"github.com/micacloud/mica/controlplane/billing/budget"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
-// documentMemory bounds the XML bodies that all requests hold in memory.
-const documentMemory = 128 << 20
-
 // New returns the handler for server.Config.Objects.
 func New(env *kit.Env) server.ServeObject {
-	documents := semaphore.NewWeighted(documentMemory)
 	return func(w http.ResponseWriter, c *server.ObjectCall) (int, error) {
-		x := &exchange{ObjectCall: c, env: env, w: w, op: operations[c.Operation], query: c.Request.URL.Query(), documents: documents}
-		defer func() { documents.Release(x.held) }()
+		x := &exchange{ObjectCall: c, env: env, w: w, op: operations[c.Operation], query: c.Request.URL.Query()}
 		err := x.serve()
 		x.extendWrite() // for an error that comes late
 		return x.status, err
@@ -46,9 +41,6 @@ type exchange struct {
 	document []byte          // the body, if it is XML
 	tags     model.Tags      // that the request sets
 	status   int             // once it is written
-
-	documents *semaphore.Weighted
-	held      int64
 }
 
 func (x *exchange) serve() (err error) {
@@ -60,7 +52,7 @@ func (x *exchange) serve() (err error) {
 	if x.bucket, err = x.findBucket(name, "X-Amz-Expected-Bucket-Owner"); err != nil {
 		return err
 	}
-	for _, step := range []func() error{x.checkKey, x.takeHeaders, x.takeSource, x.takeBody, x.takeTags} {
+	for _, step := range []func() error{x.checkKey, x.takeHeaders, x.takeSource, x.takeBody} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -68,13 +60,26 @@ func (x *exchange) serve() (err error) {
 	if x.Operation == "DeleteObjects" {
 		return x.deleteObjects()
 	}
-	if err := x.authorize(); err != nil {
+	if err := x.Work(len(x.document), x.authorize); err != nil {
 		return err
+	}
+	if x.op.permission == "PutObject" {
+		if err := budget.Check(x.Tx, x.bucket.Account); err != nil {
+			return x.ofOwner(err)
+		}
 	}
 	if x.Operation == "GetObjectAcl" || x.Operation == "PutObjectAcl" {
 		return x.answerACL()
 	}
 	return x.relay()
+}
+
+// ofOwner hides the details of an error about the bucket's account from other accounts.
+func (x *exchange) ofOwner(err error) error {
+	if x.Identity.Account == x.bucket.Account {
+		return err
+	}
+	return apierr.New(apierr.From(err).Code, "The account that owns the bucket cannot store more.")
 }
 
 func (x *exchange) findBucket(name, ownerHeader string) (*objects.Bucket, error) {

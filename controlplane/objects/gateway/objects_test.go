@@ -207,14 +207,16 @@ func TestMultipartUploads(t *testing.T) {
 	c.equal(c.ok("GET /data?uploads", "").all("UploadId"), "")
 }
 
-// slowStore holds each request until release is closed.
+// slowStore holds each PUT until release is closed.
 type slowStore struct {
 	objects.Stores
 	release chan struct{}
 }
 
 func (s slowStore) Send(store string, r *http.Request) (*http.Response, error) {
-	<-s.release
+	if r.Method == http.MethodPut {
+		<-s.release
+	}
 	return s.Stores.Send(store, r)
 }
 

@@ -58,7 +58,7 @@ func (x *exchange) relay() error {
 
 func (x *exchange) respond(resp *http.Response) error {
 	if resp.StatusCode == http.StatusNotFound && x.op.permission == "GetObject" {
-		if err := x.mayLearnAbsence(); err != nil {
+		if err := x.mayLearnAbsence(x.bucket, x.out.Key); err != nil {
 			return err
 		}
 	}

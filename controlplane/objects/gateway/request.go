@@ -1,10 +1,10 @@
 package gateway
 
 import (
-	"encoding/xml"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/net/http/httpguts"
@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/s3"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 var (
@@ -33,6 +34,14 @@ var (
 	errMalformedXML = apierr.New("MalformedXML", "The XML you provided was not well-formed or did not validate against our published schema")
 )
 
+// These are S3's limits.
+const (
+	maxTags  = 10
+	maxParts = 10_000
+
+	maxTagElements = 1000
+)
+
 func invalid(format string, args ...any) error { return apierr.New("InvalidArgument", format, args...) }
 
 func (x *exchange) reads() bool {
@@ -49,6 +58,8 @@ func (x *exchange) takeQuery() error {
 			return apierr.New("InvalidRequest", "Request specific response headers cannot be used for anonymous GET requests.")
 		case len(values) > 1: // a signature does not cover their order
 			return invalid("The parameter %q is specified more than once.", apierr.Clip(name))
+		case name == "partNumber" && !isPartNumber(values[0]):
+			return invalid("Part number must be an integer between 1 and %d, inclusive", maxParts)
 		case slices.Contains(strings.Fields(x.op.parameters), name):
 			x.out.Query[name] = values
 		case name == "encoding-type" && x.listsKeys() && values[0] != "url":
@@ -64,6 +75,11 @@ func (x *exchange) takeQuery() error {
 		}
 	}
 	return nil
+}
+
+func isPartNumber(text string) bool {
+	n, err := strconv.Atoi(text)
+	return err == nil && n >= 1 && n <= maxParts
 }
 
 func (x *exchange) checkKey() error {
@@ -130,13 +146,13 @@ func (x *exchange) takeTags() error {
 	x.tags = model.Tags{}
 	if x.Operation == "PutObjectTagging" {
 		var doc objects.Tagging
-		if xml.Unmarshal(x.document, &doc) != nil {
+		if bounded.UnmarshalXML(x.document, maxTagElements, &doc) != nil {
 			return errMalformedXML
 		}
 		for _, t := range doc.Tags {
 			x.tags[t.Key] = t.Value
 		}
-		return nil
+		return x.checkTagCount()
 	}
 	text := x.Request.Header.Get("X-Amz-Tagging")
 	if !x.op.creates || text == "" {
@@ -153,5 +169,12 @@ func (x *exchange) takeTags() error {
 		x.tags[key] = tags.Get(key)
 	}
 	x.out.Header.Set("X-Amz-Tagging", tags.Encode())
+	return x.checkTagCount()
+}
+
+func (x *exchange) checkTagCount() error {
+	if len(x.tags) > maxTags {
+		return apierr.New("BadRequest", "Object tags cannot be greater than %d.", maxTags)
+	}
 	return nil
 }

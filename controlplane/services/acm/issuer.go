@@ -44,7 +44,8 @@ type issuer struct {
 
 func (s *issuer) loop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "certificate", Keys: requests, Do: s.reconcile, Hint: hintRequests, Rarely: 60, Workers: 4, Timeout: orderTimeout + time.Minute,
+		Name: "certificate", Keys: requests, Do: s.reconcile, Hint: hintRequests, Rarely: 60, Workers: 4,
+		Account: store.CertificateRequests.Account, Timeout: orderTimeout + time.Minute,
 	}
 }
 

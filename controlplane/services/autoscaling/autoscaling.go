@@ -31,7 +31,8 @@ func New(env *kit.Env) kit.Service {
 		API: autoscaling.Service, Register: a.register, Gauges: Gauges, Findings: a.findings,
 		Tags: groupTags, TagIndex: tagIndex, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
 		Loops: []reconcile.Loop{
-			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4},
+			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4,
+				Account: store.ScalingGroups.Account},
 			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},
 			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Rarely: 600, Timeout: time.Minute},
 		},

@@ -95,5 +95,6 @@ func notify(tx *store.Tx, g *model.ScalingGroup, kind string, a *model.ScalingAc
 func publish(tx *store.Tx, g *model.ScalingGroup, topic, what string, message map[string]string) error {
 	message["Service"], message["AccountId"], message["Time"] = "AWS Auto Scaling", g.Account, stamp(tx.Now())
 	message["AutoScalingGroupName"], message["AutoScalingGroupARN"] = g.Name, groupARN(g)
-	return eventbus.Notify(tx, g.Owned, topic, "Auto Scaling: "+what+" for group \""+apierr.Clip(g.Name)+"\"", message)
+	return eventbus.Notify(tx, g.Owned, eventbus.Sender{Service: "autoscaling", Source: groupARN(g)}, topic,
+		"Auto Scaling: "+what+" for group \""+apierr.Clip(g.Name)+"\"", message)
 }

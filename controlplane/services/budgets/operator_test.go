@@ -112,7 +112,7 @@ func TestOperatorBudgetTerminatesNothing(t *testing.T) {
 
 		c.limit(budget.Limit{})
 		c.Do(group, "late", "")
-		c.Do(spot, "")
+		c.Refused("BudgetExceeded", spot, "")
 		c.Do(fleet)
 		c.wantOnly(5, model.StateStopped)
 		c.pass(10 * 24)

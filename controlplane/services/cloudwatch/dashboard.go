@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
 	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -53,7 +54,7 @@ func putDashboard(c *action.Call, in *cloudwatch.PutDashboardInput) (*cloudwatch
 		return nil, refused("A dashboard name must consist of up to 255 letters, digits, hyphens and underscores.")
 	case len(row.Body) > maxBody:
 		return nil, refused("The dashboard body is %d bytes long. The maximum is %d.", len(row.Body), maxBody)
-	case !bytes.HasPrefix(bytes.TrimSpace([]byte(row.Body)), []byte("{")) || json.Unmarshal([]byte(row.Body), &body) != nil:
+	case !bytes.HasPrefix(bytes.TrimSpace([]byte(row.Body)), []byte("{")) || bounded.UnmarshalJSON(row.Body, &body) != nil:
 		return nil, refused("The dashboard body is invalid: it must be a JSON object with a list of widgets.")
 	case store.Dashboards.Get(c, row.ID) == nil && store.Dashboards.Count(c, "account", c.Account) >= maxDashboards:
 		return nil, refused("The account already has %d dashboards, the maximum allowed. Delete dashboards that you no longer need.", maxDashboards)

@@ -89,7 +89,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{
-				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2},
+				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2, Account: marketAccount},
 				runlimit.Loop(env.Metrics),
 			},
 		}

@@ -125,6 +125,12 @@ func (a *API) newFastLaunch(c *action.Call, image *model.Image, from *gen.FastLa
 				"Specify a launch template with an %s instance type that has at most %d GiB of memory and no instance store.",
 			t.Name, image.Arch, maxFastLaunchMiB>>10)
 	}
+	if err := a.moreInstances(c, t.Name, t.size(), 1); err != nil { // the hosts boot the guest for the caller
+		return nil, err
+	}
+	if err := a.moreGiB(c, model.VolumeShape{}, volumes[0].shape); err != nil {
+		return nil, err
+	}
 	f := &model.FastLaunch{
 		ID: ids.New(ids.Template), Owned: c.Owner(), Image: image.ID, Firmware: firmware, RootGiB: volumes[0].shape.SizeGiB,
 		Type: t.Name, VCPUs: t.VCPUs, MemoryMiB: t.MemoryMiB, Interfaces: t.Interfaces, Threads: t.ThreadsPer,

@@ -45,7 +45,7 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 	u, err := url.Parse(*address)
 	switch {
 	case err != nil || len(*address) > maxURL || u.Host == "" || !slices.Contains([]string{"https", "http", "s3"}, u.Scheme):
-		return apierr.New("InvalidParameterValue", "Value (%s) for parameter Url is invalid. Expecting https://HOST/PATH or s3://BUCKET/KEY.", apierr.Clip(*address))
+		return apierr.New("InvalidParameterValue", "The parameter Url is invalid. Expecting https://HOST/PATH or s3://BUCKET/KEY, in at most %d characters.", maxURL)
 	case u.User != nil:
 		return apierr.New("InvalidParameterValue", "The Url must not contain a user name. Use a presigned URL or a bucket.")
 	}

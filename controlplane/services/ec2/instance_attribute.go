@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
@@ -180,7 +181,7 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		row("disableApiStop", false, func(i *model.Instance) { i.NoAPIStop = ptr.Val(v.Value) })
 	}
 	if v := in.InstanceInitiatedShutdownBehavior; v != nil {
-		if err := resource.CheckOneOf("instanceInitiatedShutdownBehavior", new(ptr.Val(v.Value)), "stop", "terminate"); err != nil {
+		if err := checkAttribute("instanceInitiatedShutdownBehavior", v, "stop", "terminate"); err != nil {
 			return nil, err
 		}
 		row("instanceInitiatedShutdownBehavior", false, func(i *model.Instance) { i.ShutdownAction = *v.Value })
@@ -204,7 +205,7 @@ func (a *API) instanceChanges(in *gen.ModifyInstanceAttributeRequest) (out []ins
 		row("enaSupport", true, func(*model.Instance) {})
 	}
 	if v := in.SriovNetSupport; v != nil {
-		if err := resource.CheckOneOf("sriovNetSupport", new(ptr.Val(v.Value)), "simple"); err != nil {
+		if err := checkAttribute("sriovNetSupport", v, "simple"); err != nil {
 			return nil, err
 		}
 		row("sriovNetSupport", true, func(*model.Instance) {})
@@ -342,4 +343,12 @@ func (a *API) modifyMetadataOptions(c *action.Call, in *gen.ModifyInstanceMetada
 	}
 	err = store.Instances.Put(c.Tx, &next)
 	return &gen.ModifyInstanceMetadataOptionsResult{InstanceId: &i.ID, InstanceMetadataOptions: metadataOptions(&next, "pending")}, err
+}
+
+// checkAttribute does not quote a wrong value, because it may be user data that was sent for the wrong attribute.
+func checkAttribute(name string, v *gen.AttributeValue, allowed ...string) error {
+	if slices.Contains(allowed, ptr.Val(v.Value)) {
+		return nil
+	}
+	return apierr.New("InvalidParameterValue", "The value of %s is invalid. Expecting one of: %s.", name, strings.Join(allowed, ", "))
 }

@@ -95,7 +95,7 @@ func (a *API) startInstances(c *action.Call, in *gen.StartInstancesRequest) (*ge
 
 // start begins a stopped instance's next boot.
 func (a *API) start(c *action.Call, i *model.Instance) error {
-	if err := budget.CheckLaunch(c.Tx, i.Account); err != nil {
+	if err := budget.Check(c.Tx, i.Account); err != nil {
 		return err
 	}
 	instanceType := a.deps.Types.Get(i.Type)

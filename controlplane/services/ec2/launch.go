@@ -291,7 +291,7 @@ func credits(s *gen.CreditSpecificationRequest, t *InstanceType) (string, error)
 // placeLaunch decides how many instances there are to be, in which zone, on which
 // hosts. The number is one decision: what hosts and subnet both have room for.
 func (a *API) placeLaunch(c *action.Call, l *launch) (scheduler.Placement, error) {
-	if err := budget.CheckLaunch(c.Tx, c.Account); err != nil {
+	if err := budget.Check(c.Tx, c.Account); err != nil { // the loops of Spot and fleets launch without an action
 		return scheduler.Placement{}, err
 	}
 	if err := cmp.Or(l.resolveDevices(c), checkRunLimitTags(c, l.tags["instance"])); err != nil { // a fleet may have added tags

@@ -145,7 +145,8 @@ func putVersion(c *action.Call, t *model.LaunchTemplate, description string, dat
 	t.Made++
 	t.Latest = t.Made
 	v := &model.LaunchTemplateVersion{
-		ID: store.TemplateVersion(t.ID, t.Made), Template: t.ID, Number: t.Made, Description: description,
+		Account: c.Account,
+		ID:      store.TemplateVersion(t.ID, t.Made), Template: t.ID, Number: t.Made, Description: description,
 		Parameters: parameters, Created: c.Now(), By: c.Actor,
 	}
 	if err := store.LaunchTemplateVersions.Put(c.Tx, v); err != nil {

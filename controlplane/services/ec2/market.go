@@ -45,6 +45,11 @@ func (m Market) Keys(v store.View) iter.Seq[string] {
 	return maps.Keys(keys)
 }
 
+// marketAccount returns the account of a Spot request or a fleet.
+func marketAccount(r store.Reader, key string) string {
+	return cmp.Or(store.SpotRequests.Account(r, key), store.Fleets.Account(r, key), store.SpotFleets.Account(r, key))
+}
+
 // Hint passes on the keys that a written row concerns.
 func (m Market) Hint(_ store.View, w store.Write, hint func(string)) {
 	_, r, _ := store.SpotRequests.In(w)

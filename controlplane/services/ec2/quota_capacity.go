@@ -89,7 +89,7 @@ func quotaGiB(kind string) quota.Quota {
 }
 
 func capacityQuotas() []quota.Quota {
-	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB}
+	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB, quotaStore}
 	for i := range vcpuClasses {
 		out = append(out, vcpuClasses[i].quota())
 	}
@@ -134,14 +134,14 @@ func roomFor(each, left, reserved int, exceeded error) instanceRoom {
 	return instanceRoom{total: left / max(each, 1), unreserved: (left - reserved) / max(each, 1), exceeded: exceeded}
 }
 
-// instanceRooms returns the caller's room under the vCPU quota and under the memory quota.
-func (a *API) instanceRooms(c *action.Call, instanceType string, size lifecycle.Size) [2]instanceRoom {
+// instanceRooms returns the caller's room under the quotas of vCPUs, memory and instance store.
+func (a *API) instanceRooms(c *action.Call, instanceType string, size lifecycle.Size) [3]instanceRoom {
 	class, vcpus := classOf(instanceType), unlimitedRoom
 	if limit := a.cloud.Limit(c, class.quota()); limit != quota.Unlimited {
 		running, reserved := a.deps.Types.vcpus(c, c.Account, c.Region, class)
 		vcpus = roomFor(size.VCPUs, limit-running, reserved, tooManyVCPUs(limit))
 	}
-	return [2]instanceRoom{vcpus, a.memoryRoom(c, size.MemoryMiB)}
+	return [3]instanceRoom{vcpus, a.memoryRoom(c, size.MemoryMiB), a.storeRoom(c, instanceType)}
 }
 
 func tooManyVCPUs(limit int) error {
@@ -249,6 +249,8 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 		return store.VolumeGiB(r, account, region, kind), true
 	}
 	switch q.Name {
+	case quotaStore.Name:
+		return storeGB(r, account, region), true
 	case quotaDevices.Name:
 		return devicesInUse(r, types, account, region), true
 	case quotaSnapshots.Name:

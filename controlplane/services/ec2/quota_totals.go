@@ -25,6 +25,37 @@ var (
 	}
 )
 
+// quotaStore limits the instance store of running instances, which takes room on the hosts' disks as volumes do.
+var quotaStore = quota.Quota{
+	Name: "instance-store-gb", Default: 4000, Error: "InstanceLimitExceeded", Noun: "GB of instance store", AWS: "ec2",
+	Title: "Instance store of running instances, in GB", Capacity: true, Since: 15,
+	Used: func(r store.Reader, account, region string) (int, bool) { return storeGB(r, account, region), true },
+}
+
+// storeGB returns the instance store of an account's running instances in a region.
+func storeGB(r store.Reader, account, region string) (gb int) {
+	for i, n := range store.RunningTypes(r, account, region) {
+		gb += n * i.Store.TotalGB()
+	}
+	return gb
+}
+
+// storeRoom returns how many more instances of a type the caller's quota of instance store allows.
+func (a *API) storeRoom(c *action.Call, instanceType string) instanceRoom {
+	t := a.deps.Types.Get(instanceType)
+	if t == nil || t.Store.Disks == 0 {
+		return unlimitedRoom
+	}
+	q := quotaStore
+	limit, used := a.cloud.Limit(c, q), storeGB(c, c.Account, c.Region)
+	if limit >= quota.Unlimited {
+		return unlimitedRoom
+	}
+	return roomFor(t.Store.TotalGB(), limit-used, 0, apierr.New(q.Error,
+		"The request exceeds your limit of %d %s in this region (quota %s), of which you use %d GB. "+
+			"Choose an instance type without instance store, or request an increase through Service Quotas.", limit, q.Noun, q.Name, used))
+}
+
 // totalExceeded returns the error of one of these quotas. used is in GiB.
 func totalExceeded(q quota.Quota, limit int, used float64) error {
 	return apierr.New(q.Error, "The request exceeds your limit of %d %s in this region (quota %s), of which you use %.9g GiB. "+

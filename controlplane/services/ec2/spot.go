@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -188,7 +189,7 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 		return nil, err
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, resource.SpotRequests.Name)
-	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0])); err != nil {
+	if err := cmp.Or(err, a.settleNetwork(l, c, l.zones[0]), a.moreOpenRequests(c, l.instanceType, n)); err != nil {
 		return nil, err
 	}
 	out := new(gen.RequestSpotInstancesResult)
@@ -201,6 +202,30 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 		out.SpotInstanceRequests = append(out.SpotInstanceRequests, toSpotRequest(&r))
 	}
 	return out, nil
+}
+
+// moreOpenRequests refuses n more Spot requests if the open requests would ask for more vCPUs than the caller's quota.
+// The leader tries each open request every second, so requests that can never be fulfilled are not free.
+func (a *API) moreOpenRequests(c *action.Call, t *InstanceType, n int) error {
+	class := classOf(t.Name)
+	limit, wanted := a.cloud.Limit(c, class.quota()), n*t.VCPUs
+	if limit >= quota.Unlimited {
+		return nil
+	}
+	for r := range store.SpotRequests.By(c, "open", store.Key(c.Account, c.Region)) {
+		if wanted > limit {
+			break
+		}
+		other := cmp.Or(a.deps.Types.Get(unpacked[struct{ InstanceType string }](r.Launch).InstanceType), t)
+		if classOf(other.Name) == class {
+			wanted += other.VCPUs
+		}
+	}
+	if wanted <= limit {
+		return nil
+	}
+	return apierr.New("MaxSpotInstanceCountExceeded", "Your open Spot requests would need more than your limit of %d vCPUs (quota %s). "+
+		"Cancel some requests, or request an increase through Service Quotas.", limit, class.quota().Name)
 }
 
 func cancelSpotRequests(c *action.Call, in *gen.CancelSpotInstanceRequestsRequest) (*gen.CancelSpotInstanceRequestsResult, error) {

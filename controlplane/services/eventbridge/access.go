@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -46,7 +47,7 @@ func putRuleResources(c *action.Call, in *events.PutRuleRequest) []wire.Resource
 	res := ruleResource(c, *in.Name)
 	out := []wire.Resource{res}
 	var pattern any
-	_ = json.Unmarshal([]byte(ptr.Val(in.EventPattern)), &pattern) // the handler reports an invalid pattern
+	_ = bounded.UnmarshalJSON(ptr.Val(in.EventPattern), &pattern) // the handler reports an invalid pattern
 	for _, field := range patternFields {
 		out[0] = out[0].With("events:"+field, patternValues(pattern, field)...)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -53,13 +54,15 @@ func refuse(c *action.Call, e *events.PutEventsRequestEntry) (code, why string) 
 		return "InvalidArgument", "Parameter DetailType is not valid. Reason: DetailType is a required argument."
 	case ptr.Val(e.Detail) == "":
 		return "InvalidArgument", "Parameter Detail is not valid. Reason: Detail is a required argument."
+	case !eventbus.HasRoom(c, c.Account):
+		return "ThrottlingException", "Too many of the account's events are waiting for its rules. Try again shortly."
 	case strings.HasPrefix(*e.Source, "aws."):
 		return "NotAuthorizedForSourceException", "Not authorized for the source."
 	case onDefault(c, e.EventBusName) != nil:
 		return "ResourceNotFoundException", "The event bus does not exist. Only the default event bus is supported."
 	}
 	var object map[string]json.RawMessage
-	if json.Unmarshal([]byte(*e.Detail), &object) != nil || object == nil {
+	if bounded.UnmarshalJSON(*e.Detail, &object) != nil || object == nil {
 		return "MalformedDetail", "Detail is malformed."
 	}
 	return "", ""

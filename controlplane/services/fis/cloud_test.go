@@ -1,6 +1,7 @@
 package fis_test
 
 import (
+	"context"
 	"errors"
 	"reflect"
 	"slices"
@@ -50,6 +51,10 @@ type cloud struct {
 type logStore struct {
 	logs.Events
 	lines []model.LogEvent
+}
+
+func (*logStore) Extents(context.Context, string) (map[string]model.LogExtent, error) {
+	return nil, nil
 }
 
 func (s *logStore) Put(events []model.LogEvent) error {

@@ -30,7 +30,8 @@ const pollInterval = time.Second
 // runLoop advances the active experiments. All progress is in the state, so a new leader continues them.
 func (a *api) runLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "experiment", Do: a.advance, Rarely: 5, Workers: 4, Timeout: time.Minute,
+		Name: "experiment", Do: a.advance, Rarely: 5, Workers: 4,
+		Account: store.Experiments.Account, Timeout: time.Minute,
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
 				for e := range store.Experiments.Prefix(v, "active", "") {

@@ -29,7 +29,10 @@ type Access struct {
 }
 
 // editions say which state the policies that are kept were made of.
-type editions struct{ identities, managed store.Edition }
+type editions struct {
+	identities, managed store.Edition
+	documents           int64 // stored.resets, so that this cache does not keep old documents in memory
+}
 
 // wanted is the key of the policy cache. It includes the texts of a session's policies.
 type wanted struct{ identity, session, action string }
@@ -57,7 +60,7 @@ func (a *Access) Authorize(c *action.Call, want wire.Access) error {
 	if err := checkEndpointPolicy(c, want); err != nil {
 		return err
 	}
-	if c.Identity.IsRoot() && !want.ResourcePolicies || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
+	if c.Identity.IsRoot() && !want.ResourcePolicies && !someKeyBindsRoot(c) || unasked[want.Action] || strings.HasPrefix(want.Action, asksForItself) {
 		return nil
 	}
 	who, err := callerOf(c)
@@ -105,8 +108,11 @@ func (a *Access) decide(c *action.Call, who *caller, want wire.Access) (worst ve
 	common := who.context(c)
 	for _, r := range about {
 		r.Action = cmp.Or(r.Action, want.Action)
-		if c.Identity.IsRoot() && !limitsRoot(c, r) {
+		if c.Identity.IsRoot() && !(want.ResourcePolicies && limitsRoot(c, r)) && !keyLimitsRoot(c, r) {
 			continue
+		}
+		if c.Context != nil && c.Err() != nil { // large policies can take long for many resources
+			return worst, c.Err()
 		}
 		policies, err := a.policies(c, who, r.Action)
 		if err != nil {
@@ -253,7 +259,7 @@ func refusal(code string, p policy.Principal, r wire.Resource, d policy.Decision
 // policies returns what an identity's policies say of an action. They are made once for each
 // state of IAM's tables.
 func (a *Access) policies(c *action.Call, who *caller, name string) (*policy.Policies, error) {
-	now := editions{store.Identities.Edition(c.Tx), store.ManagedPolicies.Edition(c.Tx)}
+	now := editions{store.Identities.Edition(c.Tx), store.ManagedPolicies.Edition(c.Tx), stored.resets.Load()}
 	key := wanted{identity: who.Principal.Account, action: name}
 	if who.Identity != nil {
 		key.identity = who.Identity.ID

@@ -2,6 +2,7 @@ package iam
 
 import (
 	"cmp"
+	"encoding/json"
 	"hash/fnv"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
@@ -91,9 +93,30 @@ func awsPolicy(p kit.Policy) *model.ManagedPolicy {
 		id = append(id, 'A'+byte(n%26))
 	}
 	created := time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
-	document := `{"Version":"2012-10-17","Statement":[` + strings.Join(p.Statements, ",") + `]}`
+	document := `{"Version":"2012-10-17","Statement":[` + strings.Join(withinAWS(p), ",") + `]}`
 	return &model.ManagedPolicy{
 		ID: string(id), Account: everyAccount, Name: p.Name, Path: cmp.Or(p.Path, "/"), Description: p.Description,
 		Created: created, Updated: created, Default: 1, Last: 1, Versions: []model.PolicyVersion{{Number: 1, Created: created, Document: document}},
 	}
+}
+
+// withinAWS returns a policy's statements without the actions that AWS's policy of that name does not allow. A wildcard
+// such as ssm:List* would otherwise cover more than users expect of the name, and more with each new action.
+func withinAWS(p kit.Policy) (out []string) {
+	for _, text := range p.Statements {
+		var s struct {
+			Effect string
+			Action json.RawMessage
+		}
+		var actions []string
+		if json.Unmarshal([]byte(text), &s) != nil || s.Effect != "Allow" || json.Unmarshal(s.Action, &actions) != nil {
+			out = append(out, text)
+			continue
+		}
+		if kept := authref.Within(p.Name, actions); len(kept) > 0 {
+			list, _ := json.Marshal(kept) // strings always encode
+			out = append(out, strings.Replace(text, string(s.Action), string(list), 1))
+		}
+	}
+	return out
 }

@@ -25,6 +25,17 @@ func TestAWSManagedPoliciesStayAsReleased(t *testing.T) {
 		}
 		return strings.Join([]string{arn, member(p, "PolicyId"), member(p, "Description"), document}, "\t") + "\n"
 	}
+	if os.Getenv("MICA_UPDATE") != "" {
+		var now []byte
+		for released := range strings.Lines(string(golden)) {
+			arn, _, _ := strings.Cut(released, "\t")
+			now = append(now, line(arn)...)
+		}
+		golden = now
+		if err := os.WriteFile("testdata/aws_managed.tsv", golden, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for want := range strings.Lines(string(golden)) {
 		if arn, _, _ := strings.Cut(want, "\t"); line(arn) != want {
 			t.Errorf("got  %swant %s", line(arn), want)

@@ -27,11 +27,12 @@ var CallerKeys = []string{
 	"*.*:amr", "*.*:aud", "*.*:sub",
 	// The network.
 	"aws:SecureTransport", "aws:SourceIp", "aws:SourceVpc", "aws:SourceVpcArn", "aws:SourceVpce", "aws:UserAgent", "aws:VpcSourceIp",
+	"aws:Referer", "aws:VpceAccount",
 	// The request.
 	"aws:CalledVia", "aws:CalledViaFirst", "aws:CalledViaLast", "aws:CurrentTime", "aws:EpochTime", "aws:RequestedRegion",
 	"aws:ResourceAccount", "aws:ViaAWSService", "ec2:Region",
-	// A service that assumes a role. These are only set for trust policies.
-	"aws:PrincipalServiceName", "aws:PrincipalServiceNamesList", "aws:SourceAccount", "aws:SourceArn",
+	// A service that assumes a role or uses a resource. These are set only for trust policies and resource policies.
+	"aws:PrincipalServiceName", "aws:PrincipalServiceNamesList", "aws:SourceAccount", "aws:SourceArn", "aws:SourceOwner",
 }
 
 // sessionKeyPrefix marks the entries of a session's Tags that are condition keys and not tags. Users cannot set tags
@@ -82,7 +83,7 @@ func (who *caller) context(c *action.Call) policy.Context {
 		setSessionKeys(out, c, s)
 	}
 	out.Tags("aws:PrincipalTag", tags)
-	setTime(out)
+	out.SetTime()
 	setNetworkKeys(out, c)
 	out.Set("aws:RequestedRegion", c.Region)
 	out.Set("ec2:Region", c.Region)
@@ -136,6 +137,9 @@ func setNetworkKeys(out policy.Context, c *action.Call) {
 			out.Set("aws:SourceVpce", from.Endpoint)
 		}
 		if vpc := store.VPCs.Get(c, from.VPC); vpc != nil {
+			if from.Endpoint != "" {
+				out.Set("aws:VpceAccount", vpc.Account)
+			}
 			out.Set("aws:SourceVpcArn", vpc.ARNOf("ec2", "vpc/"+vpc.ID))
 		}
 	case from.From != "":
@@ -144,29 +148,15 @@ func setNetworkKeys(out policy.Context, c *action.Call) {
 	if c.Identity.Agent != "" {
 		out.Set("aws:UserAgent", c.Identity.Agent)
 	}
+	if c.Identity.Referer != "" {
+		out.Set("aws:Referer", c.Identity.Referer)
+	}
 	out.Set("aws:SecureTransport", strconv.FormatBool(c.Identity.Secure))
-}
-
-func setTime(out policy.Context) {
-	now := time.Now().UTC()
-	out.Set("aws:CurrentTime", now.Format(time.RFC3339))
-	out.Set("aws:EpochTime", strconv.FormatInt(now.Unix(), 10))
 }
 
 // ServiceContext returns the condition keys of a service that assumes a role for the resource with the ARN source.
 func ServiceContext(role *model.Identity, service, source string) policy.Context {
-	out := policy.Context{}
-	out.Set("aws:SourceAccount", role.Account)
-	out.Set("aws:SourceArn", source)
-	out.Set("aws:PrincipalIsAWSService", "true")
-	out.Set("aws:PrincipalServiceName", service)
-	out.Set("aws:PrincipalServiceNamesList", service)
-	out.Set("aws:SecureTransport", "true")
-	if a, _ := arn.Parse(source); a.Region != "" {
-		out.Set("aws:RequestedRegion", a.Region)
-	}
-	setTime(out)
-	return out
+	return policy.ServiceContext(service, role.Account, source)
 }
 
 // setRoleKeys sets the keys of a role that is assumed. The front cannot, because the role may be in another account.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/netip"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,7 +33,7 @@ func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 		iam.SetSessionKey(session, key, "x")
 	}
 	set := iam.ServiceContext(user, "ec2.amazonaws.com", instance.ARN())
-	for _, from := range []action.Identity{{From: "198.51.100.1", Agent: "cli", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", Endpoint: "vpce-1", VPC: "vpc-1"}} {
+	for _, from := range []action.Identity{{From: "198.51.100.1", Agent: "cli", Referer: "https://example.org/", Via: "dlm.amazonaws.com"}, {From: "10.0.0.4", Endpoint: "vpce-1", VPC: "vpc-1"}} {
 		from.Account, from.User, from.Session = owner.Account, user.Name, session
 		_, keys, err := iam.CallerContext(&action.Call{Tx: db.Stale().ReadOnly(), Identity: from})
 		if err != nil {
@@ -53,5 +54,20 @@ func TestCallerKeysAreTheKeysThatAreSet(t *testing.T) {
 	}
 	if set["aws:principaltag/team"] == nil || set["aws:principaltag/aws:key/aws:sourceidentity"] != nil {
 		t.Errorf("the session's tags and keys are mixed up: %v", set)
+	}
+}
+
+// A policy that denies by a key which is never set would be accepted and have no effect.
+func TestEveryGlobalKeyIsSetOrCannotApply(t *testing.T) {
+	// These are in the IAM user guide's list of global condition keys, besides those of organizations and chat bots, which Mica lacks.
+	const global = `CalledVia CalledViaFirst CalledViaLast CurrentTime Ec2InstanceSourcePrivateIPv4 Ec2InstanceSourceVpc EpochTime
+		FederatedProvider MultiFactorAuthAge MultiFactorAuthPresent PrincipalAccount PrincipalArn PrincipalIsAWSService
+		PrincipalServiceName PrincipalServiceNamesList PrincipalTag/x PrincipalType referer RequestedRegion ResourceAccount
+		SecureTransport SourceAccount SourceArn SourceIdentity SourceIp SourceOwner SourceVpc SourceVpcArn SourceVpce
+		TokenIssueTime UserAgent userid username ViaAWSService VpceAccount VpcSourceIp`
+	for key := range strings.FieldsSeq(global) {
+		if !slices.ContainsFunc(iam.CallerKeys, func(pattern string) bool { return authref.Match(pattern, "aws:"+key) }) {
+			t.Errorf("aws:%s is never set", key)
+		}
 	}
 }

@@ -3,6 +3,7 @@ package iam
 import (
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -14,10 +15,12 @@ import (
 type documents struct {
 	mu     sync.Mutex
 	parsed map[string]*policy.Policy
+	size   int          // of the texts
+	resets atomic.Int64 // how often the cache has begun again
 }
 
-// cachedDocuments bounds the cache, which begins again then.
-const cachedDocuments = 10000
+// cachedBytes limits the texts in the cache, which then begins again. A parsed document takes several times as much.
+const cachedBytes = 8 << 20
 
 // read parses a stored document. It was checked when it was stored, so an error is a fault of the
 // program: nobody may be let in or out by what is left of the policies.
@@ -32,9 +35,11 @@ func (d *documents) read(kind policy.Kind, name, document string) (policy.Attach
 			return policy.Attached{}, fmt.Errorf("read the stored policy %s: %w", name, err)
 		}
 		d.mu.Lock()
-		if d.parsed == nil || len(d.parsed) >= cachedDocuments {
-			d.parsed = map[string]*policy.Policy{}
+		if d.parsed == nil || d.size >= cachedBytes {
+			d.parsed, d.size = map[string]*policy.Policy{}, 0
+			d.resets.Add(1)
 		}
+		d.size += len(key)
 		d.parsed[key] = p
 		d.mu.Unlock()
 	}

@@ -67,7 +67,7 @@ func isEndpointAction(e *model.VPCEndpoint, name string) bool {
 func CallerContext(c *action.Call) (policy.Principal, policy.Context, error) {
 	if c.Identity.IsNobody() {
 		keys := policy.Context{}
-		setTime(keys)
+		keys.SetTime()
 		setNetworkKeys(keys, c)
 		return policy.Principal{Kind: policy.Federated, Name: action.Nobody}, keys, nil
 	}

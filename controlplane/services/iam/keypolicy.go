@@ -24,6 +24,18 @@ func keyOf(r store.Reader, about wire.Resource) *model.KMSKey {
 	return nil
 }
 
+// someKeyBindsRoot spares root users the evaluation of their requests in a cloud where no key has its own policy.
+func someKeyBindsRoot(r store.Reader) bool {
+	return store.KMSKeys.Has(r, "binds_root", store.BindsRoot)
+}
+
+// keyLimitsRoot reports whether a key's policy decides a request of a root user. As with other resources, the owner's root
+// can always read and replace the policy.
+func keyLimitsRoot(c *action.Call, about wire.Resource) bool {
+	k := keyOf(c.Tx, about)
+	return k != nil && k.BindsRoot && (k.Account != c.Identity.Account || !strings.HasSuffix(about.Action, "KeyPolicy"))
+}
+
 // underKey adds a key's own policy, which must allow in every case. Earlier releases took documents that are no policies:
 // with those the account's policies decide, as they did then.
 func underKey(r store.Reader, p *policy.Policies, k *model.KMSKey) *policy.Policies {
@@ -47,7 +59,7 @@ func withKeyConditions(c *action.Call, about wire.Resource, k *model.KMSKey) wir
 }
 
 // MayPutKeyPolicy reports whether the caller could replace a key's policy, were the key stored as given. Unlike
-// Authorize, it applies the key policy to the account's root too, as AWS does.
+// Authorize, it makes no exception for the account's root.
 func MayPutKeyPolicy(c *action.Call, k *model.KMSKey) (bool, error) {
 	who, err := callerOf(c)
 	if err != nil {

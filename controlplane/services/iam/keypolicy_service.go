@@ -17,7 +17,8 @@ func (*Access) KeyAllows(r store.Reader, service string, about wire.Resource) bo
 		return false
 	}
 	request := &policy.Request{
-		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: about.Action, Resource: about.ARN, Context: contextOf(about.Keys),
+		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: about.Action, Resource: about.ARN,
+		Context: policy.ServiceContext(service, "", "").With(contextOf(about.Keys)),
 	}
 	return policy.Decide(request, &policy.Policies{Resource: &own, Required: true}).Effect == policy.Allowed
 }

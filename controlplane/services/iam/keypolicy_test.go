@@ -49,8 +49,10 @@ refused(amys.create_volume, AvailabilityZone="eu-central-1a", Size=1, Encrypted=
 refused(as_bob.encrypt, **text)
 sealed = as_bob.encrypt(**text, EncryptionContext={"app": "shop"})["CiphertextBlob"]
 refused(as_bob.decrypt, CiphertextBlob=sealed, EncryptionContext={"app": "shop"})
-assert kms.decrypt(CiphertextBlob=sealed, EncryptionContext={"app": "shop"})["Plaintext"] == b"hello" # the account's root
+refused(kms.decrypt, CiphertextBlob=sealed, EncryptionContext={"app": "shop"}) # the policy does not name the root user
+kms.get_key_policy(KeyId=key, PolicyName="default") # who can still read and replace it
 
+policy({"Effect": "Allow", "Principal": {"AWS": f"arn:aws:iam::{account}:root"}, "Action": "kms:CreateGrant", "Resource": "*", "Condition": {"StringEquals": {"aws:PrincipalType": "Account"}}})
 grant = kms.create_grant(KeyId=key, GranteePrincipal=amy, RetiringPrincipal=bob, Operations=["Decrypt", "CreateGrant"], Constraints={"EncryptionContextSubset": {"app": "shop"}})
 assert as_amy.decrypt(CiphertextBlob=sealed, EncryptionContext={"app": "shop"})["Plaintext"] == b"hello"
 refused(as_amy.encrypt, **text)

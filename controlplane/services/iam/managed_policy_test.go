@@ -3,10 +3,14 @@ package iam_test
 import (
 	"encoding/json"
 	"errors"
+	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
+	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -146,5 +150,31 @@ func TestNewPoliciesWaitForTheUpgrade(t *testing.T) {
 	c.do("iam:CreateServiceLinkedRole", args{"AWSServiceName": "spot.amazonaws.com"})
 	if arn := member(c.do("iam:ListAttachedRolePolicies", args{"RoleName": "AWSServiceRoleForEC2Spot"}), "PolicyArn"); arn != "" {
 		t.Errorf("the role has the policy %s", arn)
+	}
+}
+
+func TestNoManagedPolicyAllowsMoreThanAWS(t *testing.T) {
+	c := newCloud(t)
+	for _, arn := range c.awsPolicies() {
+		name := arn[strings.LastIndexByte(arn, '/')+1:]
+		theirs, known := authref.Managed(name)
+		if !known {
+			t.Errorf("%s is not compared with AWS's policy; run make update-keys", name)
+			continue
+		}
+		document, _ := url.QueryUnescape(member(c.do("iam:GetPolicyVersion", args{"PolicyArn": arn, "VersionId": "v1"}), "Document"))
+		parsed, err := policy.Parse(policy.Identity, document)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+
+		ours := &policy.Policies{Identity: []policy.Attached{{Policy: parsed}}}
+		for a := range c.Registry.Actions() {
+			action := a.Of.Action(a.Name)
+			mentioned := len(ours.For(action).Identity[0].Statements) > 0 // under any condition, on any resource
+			if mentioned && authref.Of(action) != nil && !slices.ContainsFunc(theirs, func(p string) bool { return authref.Match(p, action) }) {
+				t.Errorf("%s allows %s, and AWS's policy does not", name, action)
+			}
+		}
 	}
 }

@@ -25,10 +25,16 @@ func withResourcePolicy(r store.Reader, p *policy.Policies, about wire.Resource)
 }
 
 // limitsRoot reports whether a request of an account's root must be evaluated. The owner's root can always read, replace
-// and delete a resource policy, so that a mistake in it cannot lock the account out.
+// and delete a resource policy, so that a mistake in it cannot lock the account out. A topic's policy is one of its attributes.
 func limitsRoot(c *action.Call, about wire.Resource) bool {
 	if about.Owner == c.Identity.Account {
-		return about.Policy != "" && !strings.HasSuffix(about.Action, "Policy")
+		return about.Policy != "" && !strings.HasSuffix(about.Action, "Policy") && !strings.HasSuffix(about.Action, "TopicAttributes")
 	}
 	return about.Owner != ""
+}
+
+// IsResourcePolicy reports whether a stored text is a policy. Earlier releases stored any JSON for some resources.
+func IsResourcePolicy(document string) bool {
+	_, err := stored.read(policy.Resource, "", document)
+	return err == nil
 }

@@ -12,10 +12,7 @@ func DecideForService(r store.Reader, service string, about wire.Resource) (poli
 	if err != nil || about.Policy == "" {
 		return policy.ImplicitDeny, err
 	}
-	keys := contextOf(about.Keys)
-	keys.Set("aws:PrincipalIsAWSService", "true")
-	keys.Set("aws:PrincipalServiceName", service)
-	keys.Set("aws:SecureTransport", "true")
+	keys := policy.ServiceContext(service, "", "").With(contextOf(about.Keys))
 	request := &policy.Request{
 		Principal: policy.Principal{Kind: policy.Service, Name: service}, Action: about.Action, Resource: about.ARN, Context: keys,
 	}

@@ -65,8 +65,8 @@ type Service struct {
 	// means that the action is authorized on "*" although AWS documents a resource type.
 	UnsetKeys map[string]string
 
-	// Sensitive names, by action, a member whose values the audit trail hides. Members with a name like
-	// Password or UserData are always hidden.
+	// Sensitive names, by action, a member whose values the audit trail hides. Members that AWS's model marks, and those
+	// with a name like Password or UserData, are always hidden.
 	Sensitive map[string]string
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
+	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -31,6 +32,7 @@ func setPolicy(c *action.Call, k *model.KMSKey, document string, bypassLockoutCh
 	if err != nil {
 		return apierr.New(malformed, "Policy contains a statement with one or more invalid principals. Invalid principal in policy: %v", err)
 	}
+	k.BindsRoot = k.Policy != envelope.DefaultPolicy(k.Account)
 	if ptr.Val(bypassLockoutCheck) {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // The limits of the embedded metric format (CloudWatch user guide, "Specification: Embedded metric format").
@@ -85,7 +86,7 @@ func parseEmbedded(message string, now time.Time, room *int) (out []metric.Serie
 			Metadata embeddedMetadata `json:"_aws"`
 		}
 	)
-	if json.Unmarshal([]byte(message), &members) != nil || json.Unmarshal([]byte(message), &document) != nil {
+	if bounded.UnmarshalJSON(message, &members) != nil || json.Unmarshal([]byte(message), &document) != nil {
 		return nil
 	}
 	at := time.UnixMilli(document.Metadata.Timestamp)

@@ -136,5 +136,5 @@ func TestKeyPermissions(t *testing.T) {
 	describer.Denied(`CreateLogGroup {"logGroupName":"new","kmsKeyId":"$key"}`)
 	user.Do(putEvent, "more")
 	user.Do(getEvents).Want("Events.0.Message", "secret")
-	c.Root(servicetest.Operator, servicetest.Region).Refused("InvalidParameterException", `CreateLogGroup {"logGroupName":"new","kmsKeyId":"$key"}`)
+	c.Root(servicetest.Operator, servicetest.Region).Denied(`CreateLogGroup {"logGroupName":"new","kmsKeyId":"$key"}`)
 }

@@ -67,6 +67,9 @@ func (a *api) putEvents(c *action.Call, in *logs.PutLogEventsRequest) (*logs.Put
 
 // ingest stores the events of a client, and the metrics that are embedded in them.
 func (a *api) ingest(c *action.Call, g *model.LogGroup, s *model.LogStream, events []model.LogEvent) error {
+	if err := a.writer.admit(c, g); err != nil {
+		return err
+	}
 	if g.KMSKey != "" {
 		if err := a.requireKey(c, g, g.KMSKey, "GenerateDataKey"); err != nil {
 			return err
@@ -76,7 +79,7 @@ func (a *api) ingest(c *action.Call, g *model.LogGroup, s *model.LogStream, even
 	if err != nil {
 		return err
 	}
-	if err := a.events.Put(stored); err != nil {
+	if err := a.writer.put(g, stored); err != nil {
 		return apierr.WithStatus(http.StatusServiceUnavailable, "ServiceUnavailableException", "Failed to store the log events: %s.", err)
 	}
 	a.writer.filter(g, s, events)

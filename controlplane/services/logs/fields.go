@@ -1,13 +1,14 @@
 package logs
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 var (
@@ -28,6 +29,7 @@ func parseFieldPattern(text string) (pattern, error) {
 	}
 	var names []string
 	var conditions []condition
+	budget := maxRegexpSize
 	for _, part := range patternPart.FindAllString(inner, -1) {
 		part = strings.TrimSpace(part)
 		name := fieldName.FindString(part)
@@ -37,7 +39,7 @@ func parseFieldPattern(text string) (pattern, error) {
 		case name == "":
 			return pattern{}, fmt.Errorf("expected a field name or a single ... at %.20q", part)
 		case name != part:
-			p := &jsonParser{rest: part, bare: true}
+			p := &jsonParser{rest: part, bare: true, budget: &budget}
 			conditions = append(conditions, p.joined("||"))
 			if p.err != nil || strings.TrimSpace(p.rest) != "" {
 				return pattern{}, fmt.Errorf("expected a comparison such as status = 404 at %.20q", part)
@@ -62,7 +64,7 @@ func parseFieldPattern(text string) (pattern, error) {
 
 // split names the fields of a message; nil if it has too few. Those of the gap get their numbers. Without a gap the last name takes the rest.
 func split(names []string, message string) map[string]string {
-	places, at := messageField.FindAllStringIndex(message, -1), slices.Index(names, gap)
+	places, at := messageField.FindAllStringIndex(message, bounded.MaxValues), slices.Index(names, gap)
 	if len(names) == 0 {
 		names, at = []string{gap}, 0
 	}
@@ -99,7 +101,7 @@ func (p pattern) field(message, selector string) (value string, found bool) {
 		return value, found
 	}
 	var document any
-	if json.Unmarshal([]byte(message), &document) != nil {
+	if bounded.UnmarshalJSON(message, &document) != nil {
 		return "", false
 	}
 	v, found := lookUp(document, steps(path))

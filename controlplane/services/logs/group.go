@@ -225,7 +225,7 @@ func createStream(c *action.Call, in *logs.CreateLogStreamRequest) (*logs.Create
 	case store.LogStreams.Count(c, "name", store.Key(g.ID, "")) >= maxStreams:
 		return nil, apierr.New("LimitExceededException", "The log group already has %d streams, the maximum allowed. Delete old streams.", maxStreams)
 	default:
-		return nil, store.LogStreams.Put(c.Tx, &model.LogStream{ID: rand.Text(), Group: g.ID, Name: *in.LogStreamName, Created: c.Now()})
+		return nil, store.LogStreams.Put(c.Tx, &model.LogStream{ID: rand.Text(), Group: g.ID, Account: g.Account, Name: *in.LogStreamName, Created: c.Now()})
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -48,12 +49,16 @@ func (noEvents) Read(context.Context, model.LogQuery) ([]model.LogEvent, error) 
 // Extents implements Events.
 func (noEvents) Extents(context.Context, string) (map[string]model.LogExtent, error) { return nil, nil }
 
-// With returns the constructor of the service.
-func With(w *Writer) func(*kit.Env) kit.Service {
+// With returns the constructor of the service. quotas are the operator's defaults, by name.
+func With(w *Writer, regions []string, quotas map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		w := cmp.Or(w, &Writer{Events: noEvents{}, Keys: env.Keys})
+		if w.limits.Cloud = quotas; len(regions) > 0 {
+			w.region = regions[0]
+		}
 		return kit.Service{
 			API: logs.Service, Register: (&api{env, w.Events, w}).register, Tags: tagsOf, TagIndex: tagIndex,
+			Quotas:    []quota.Quota{w.storageQuota()},
 			Sensitive: map[string]string{"PutSubscriptionFilter": "destinationArn"},
 		}
 	}

@@ -2,13 +2,14 @@ package logs
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // pattern is a filter pattern: terms, a condition on JSON, or fields between spaces.
@@ -18,6 +19,9 @@ type pattern struct {
 	// fields returns a message's fields by their names, such as $status. It is nil unless they are between spaces.
 	fields func(message string) map[string]string
 }
+
+// maxRegexpSize limits the programs of a pattern's regular expressions and wildcards together. Every event is matched against them.
+const maxRegexpSize = 2048
 
 const quoted = `"(?:[^"\\]|\\.)*"|%[^%]+%`
 
@@ -30,6 +34,8 @@ func parsePattern(text string) (pattern, error) {
 	switch text = strings.TrimSpace(text); {
 	case len(text) > 1024:
 		return pattern{}, errors.New("it is longer than 1,024 characters")
+	case bounded.ParseCost(text) > bounded.MaxParseCost:
+		return pattern{}, errors.New("it has too many Unicode classes, or ranges that are too wide to ignore case")
 	case strings.HasPrefix(text, "["):
 		return parseFieldPattern(text)
 	case strings.HasPrefix(text, "{"):
@@ -38,24 +44,24 @@ func parsePattern(text string) (pattern, error) {
 		text = ""
 	}
 	var out pattern
-	terms := map[string][]*regexp.Regexp{}
+	terms, budget := map[string][]func(string) bool{}, maxRegexpSize
 	for _, m := range term.FindAllStringSubmatch(text, -1) {
 		word, isRegexp := unquote(m[2])
-		if !isRegexp {
-			if m[1] == "" && word != "" {
-				out.contains = append(out.contains, word)
+		match := func(message string) bool { return strings.Contains(message, word) }
+		if isRegexp {
+			re, err := bounded.Regexp(word, &budget)
+			if err != nil {
+				return out, err
 			}
-			word = regexp.QuoteMeta(word)
+			match = re.MatchString
+		} else if m[1] == "" && word != "" {
+			out.contains = append(out.contains, word)
 		}
-		re, err := regexp.Compile(word)
-		if err != nil {
-			return out, err
-		}
-		terms[m[1]] = append(terms[m[1]], re)
+		terms[m[1]] = append(terms[m[1]], match)
 	}
 	out.matches = func(message string) bool {
 		some := func(sign string, found bool) bool {
-			return slices.ContainsFunc(terms[sign], func(re *regexp.Regexp) bool { return re.MatchString(message) == found })
+			return slices.ContainsFunc(terms[sign], func(match func(string) bool) bool { return match(message) == found })
 		}
 		if len(terms) == 1 && terms["?"] != nil { // beside other terms they are ignored
 			return some("?", true)
@@ -81,17 +87,19 @@ type jsonParser struct {
 	rest string
 	err  error
 	bare bool // names have no "$." before them
+	// budget is what is left of maxRegexpSize.
+	budget *int
 }
 
 func parseJSONPattern(text string) (pattern, error) {
-	p := &jsonParser{rest: text}
+	p := &jsonParser{rest: text, budget: new(maxRegexpSize)}
 	holds := p.joined("||")
 	if !p.take("}") || p.rest != "" {
 		p.fail(fmt.Errorf("expected } at %.20q", p.rest))
 	}
 	return pattern{matches: func(message string) bool {
 		var document any
-		return json.Unmarshal([]byte(message), &document) == nil && holds(document)
+		return bounded.UnmarshalJSON(message, &document) == nil && holds(document)
 	}}, p.err
 }
 
@@ -142,7 +150,7 @@ func (p *jsonParser) single() condition {
 	if !isRegexp {
 		want = "(?s)^" + strings.ReplaceAll(regexp.QuoteMeta(want), `\*`, ".*") + "$"
 	}
-	re, err := regexp.Compile(want)
+	re, err := bounded.Regexp(want, p.budget)
 	if err != nil {
 		return p.fail(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"iter"
 	"log/slog"
 	"math"
 	mathrand "math/rand/v2"
@@ -15,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -34,10 +36,18 @@ type Writer struct {
 	Post func(ctx context.Context, webhook string, document []byte) error
 	Log  *slog.Logger
 
+	limits quota.Limits
+	region string // the first one, which has the quota
+	usage  usage
+
 	mu     sync.Mutex
 	queues map[string][][]byte // by subscription; one goroutine sends while there is any
 	unsent map[string]int      // bytes, by account
 }
+
+// maxStreamBytes is the size of an account's streams in the state, above which Write creates no more. It equals about
+// 200,000 streams.
+const maxStreamBytes = 64 << 20
 
 // maxUnsent bounds what waits in memory for an account's webhooks.
 const maxUnsent = 32 << 20
@@ -53,7 +63,8 @@ func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
 }
 
 // Write adds what the cloud itself has to say to a stream, which is made if it is new. Lines have a time and a message, and are
-// in order. It does nothing if the owner has no such group, and drops the lines if the group's KMS key cannot be used.
+// in order. It does nothing if the owner has no such group, and drops the lines if the account has no room for them or the
+// group's KMS key cannot be used.
 func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error {
 	find := func(r store.Reader) (*model.LogGroup, *model.LogStream) {
 		g := store.LogGroups.First(r, "name", store.Key(owner.Account, owner.Region, group))
@@ -62,10 +73,11 @@ func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, grou
 	g, s := find(db.Stale())
 	if g != nil && s == nil {
 		err := db.Update(ctx, store.Meta{Action: "logs:CreateLogStream"}, func(tx *store.Tx) error {
-			if g, s = find(tx); g == nil || s != nil || store.LogStreams.Count(tx, "name", store.Key(g.ID, "")) >= maxStreams {
+			if g, s = find(tx); g == nil || s != nil || store.LogStreams.Count(tx, "name", store.Key(g.ID, "")) >= maxStreams ||
+				store.LogStreams.Bytes(tx, g.Account) >= maxStreamBytes {
 				return nil
 			}
-			s = &model.LogStream{ID: rand.Text(), Group: g.ID, Name: stream, Created: tx.Now()}
+			s = &model.LogStream{ID: rand.Text(), Group: g.ID, Account: g.Account, Name: stream, Created: tx.Now()}
 			return store.LogStreams.Put(tx, s)
 		})
 		if err != nil {
@@ -73,6 +85,10 @@ func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, grou
 		}
 	}
 	if g == nil || s == nil {
+		return nil
+	}
+	if err := w.admit(db.Stale(), g); err != nil {
+		w.Log.Warn("dropping log events", "account", g.Account, "group", g.Name, "err", err)
 		return nil
 	}
 	for some := range slices.Chunk(lines, maxEvents) {
@@ -83,7 +99,7 @@ func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, grou
 			return nil
 		}
 		if err == nil {
-			err = w.Events.Put(stored)
+			err = w.put(g, stored)
 		}
 		if err != nil {
 			return err
@@ -95,14 +111,33 @@ func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, grou
 
 // filter passes events that were stored through their group's metric filters and subscriptions. Failures are only logged.
 func (w *Writer) filter(g *model.LogGroup, s *model.LogStream, events []model.LogEvent) {
+	deadline := time.Now().Add(filterTime)
+	for _, to := range subscriptionsOf(g) {
+		if document := subscribed(g, s, to, until(deadline, events)); document != nil && w.Post != nil {
+			w.enqueue(g, to, document)
+		}
+	}
+
 	var series []metric.Series
 	for _, f := range g.Filters {
-		series = append(series, samples(g, f, events)...)
+		series = append(series, samples(g, f, until(deadline, events), events[0].At)...)
 	}
 	w.putSamples(g, series)
-	for _, to := range subscriptionsOf(g) {
-		if document := subscribed(g, s, to, events); document != nil && w.Post != nil {
-			w.enqueue(g, to, document)
+	if time.Now().After(deadline) {
+		w.Log.Warn("the filters of a log group are too slow, and skipped some events", "account", g.Account, "group", g.Name)
+	}
+}
+
+// filterTime limits the filters of one batch. Ordinary filters need milliseconds, but 100 regular expressions can need an hour.
+const filterTime = 10 * time.Second
+
+// until yields events until a deadline has passed.
+func until(deadline time.Time, events []model.LogEvent) iter.Seq[model.LogEvent] {
+	return func(yield func(model.LogEvent) bool) {
+		for _, e := range events {
+			if time.Now().After(deadline) || !yield(e) {
+				return
+			}
 		}
 	}
 }
@@ -123,8 +158,8 @@ func number(text string) (float64, bool) {
 	return n, err == nil && inRange(n)
 }
 
-// samples returns one for each event that matches and has the fields that the filter names.
-func samples(g *model.LogGroup, f model.MetricFilter, events []model.LogEvent) (out []metric.Series) {
+// samples returns one for each event that matches and has the fields that the filter names. first is the time of the batch.
+func samples(g *model.LogGroup, f model.MetricFilter, events iter.Seq[model.LogEvent], first int64) (out []metric.Series) {
 	p, err := parsePattern(f.Pattern)
 	if err != nil {
 		return nil // it was checked when it was put
@@ -137,7 +172,7 @@ func samples(g *model.LogGroup, f model.MetricFilter, events []model.LogEvent) (
 		}
 		out[places[key]].Samples = append(out[places[key]].Samples, metric.One(time.UnixMilli(at), value))
 	}
-	for _, e := range events {
+	for e := range events {
 		if !p.matches(e.Message) {
 			continue
 		}
@@ -157,16 +192,16 @@ func samples(g *model.LogGroup, f model.MetricFilter, events []model.LogEvent) (
 		}
 	}
 	if len(out) == 0 && f.HasDefault {
-		add(f.Metric, events[0].At, f.Default)
+		add(f.Metric, first, f.Default)
 	}
 	return out
 }
 
 // subscribed returns the events that match in the form that CloudWatch Logs sends, not compressed; nil if none does.
-func subscribed(g *model.LogGroup, s *model.LogStream, to model.LogSubscription, events []model.LogEvent) []byte {
+func subscribed(g *model.LogGroup, s *model.LogStream, to model.LogSubscription, events iter.Seq[model.LogEvent]) []byte {
 	p, err := parsePattern(to.Pattern)
 	var matches []map[string]any
-	for _, e := range events {
+	for e := range events {
 		if err == nil && p.matches(e.Message) {
 			matches = append(matches, map[string]any{"id": e.ID, "timestamp": e.At, "message": e.Message})
 		}

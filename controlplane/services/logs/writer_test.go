@@ -56,3 +56,41 @@ func TestASlowWebhook(t *testing.T) {
 		}
 	})
 }
+
+// measured is an engine that has some bytes in the group g.
+type measured struct {
+	kept
+	bytes int64
+}
+
+func (m *measured) Extents(context.Context, string) (map[string]model.LogExtent, error) {
+	return map[string]model.LogExtent{"one": {Group: "g", Bytes: m.bytes}}, nil
+}
+
+func TestLogStorageQuota(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		db, owner, events := store.NewMemory(), model.Owned{Account: "1", Region: "r"}, &measured{bytes: 20<<30 - 100}
+		if err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
+			return errors.Join(store.Accounts.Put(tx, &model.Account{ID: "1", Limited: true, QuotaSchema: tx.Schema()}),
+				store.LogGroups.Put(tx, &model.LogGroup{ID: "g", Owned: owner, Name: "web"}))
+		}); err != nil {
+			t.Fatal(err)
+		}
+		w := &Writer{Events: events, Log: slog.New(slog.DiscardHandler), region: "r"}
+		write := func() int {
+			_ = w.Write(t.Context(), db, owner, "web", "one", []model.LogEvent{{Message: strings.Repeat("x", 200)}}) // the count tells
+			synctest.Wait()
+			return events.n
+		}
+		write() // starts the first measurement
+		if full := write(); write() != full {
+			t.Error("an event was stored beyond the quota")
+		}
+
+		events.bytes = 0 // they have expired
+		time.Sleep(2 * measureWhenFull)
+		if before := write(); write() != before+1 {
+			t.Error("no event is stored although there is room again")
+		}
+	})
+}

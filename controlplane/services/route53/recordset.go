@@ -73,7 +73,7 @@ func fromRecordSet(z *model.HostedZone, in *route53.ResourceRecordSet) (set *mod
 		return nil, fmt.Sprintf("RRSet with DNS name %s is not permitted in zone %s", showName(name), showName(z.Name))
 	}
 	set = &model.RecordSet{
-		Zone: z.ID, Name: name, Type: *in.Type, TTL: ptr.Val(in.TTL), SetIdentifier: ptr.Val(in.SetIdentifier),
+		Zone: z.ID, Account: z.Account, Name: name, Type: *in.Type, TTL: ptr.Val(in.TTL), SetIdentifier: ptr.Val(in.SetIdentifier),
 		Weight: int(ptr.Val(in.Weight)), Failover: ptr.Val(in.Failover), HealthCheck: ptr.Val(in.HealthCheckId),
 	}
 	set.ID = model.RecordSetID(z.ID, name, set.Type, set.SetIdentifier)

@@ -156,6 +156,7 @@ func (a *API) putApex(c *action.Call, z *model.HostedZone) error {
 	soa := []string{fmt.Sprintf("%s hostmaster.%s 1 7200 900 1209600 86400", servers[0], domain)}
 	for _, set := range []*model.RecordSet{{Type: "NS", TTL: 172800, Values: servers}, {Type: "SOA", TTL: 900, Values: soa}} {
 		set.ID, set.Zone, set.Name, set.Written = model.RecordSetID(z.ID, z.Name, set.Type, ""), z.ID, z.Name, set.Values
+		set.Account = z.Account
 		if err := store.RecordSets.Put(c.Tx, set); err != nil {
 			return err
 		}

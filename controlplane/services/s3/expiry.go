@@ -20,7 +20,8 @@ const day = 24 * time.Hour
 // expiryLoop applies each bucket's lifecycle rules once an hour.
 func (a *API) expiryLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "bucket-lifecycle", Rarely: 3600, Workers: 2, Timeout: day, Backoff: [2]time.Duration{time.Minute, time.Hour},
+		Name: "bucket-lifecycle", Rarely: 3600, Workers: 2,
+		Account: store.Buckets.Account, Timeout: day, Backoff: [2]time.Duration{time.Minute, time.Hour},
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
 				for b := range store.Buckets.List(v) {

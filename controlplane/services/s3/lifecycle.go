@@ -54,10 +54,16 @@ func putLifecycle(c *action.Call, in *s3.PutBucketLifecycleConfigurationRequest)
 
 func countTrue(all ...bool) int { return len(slices.DeleteFunc(all, func(b bool) bool { return !b })) }
 
+// maxPrefix is the length of the longest key.
+const maxPrefix = 1024
+
 func parseFilter(rule *model.BucketRule, in *s3.LifecycleRule) (err error) {
 	f := in.Filter
 	if (f == nil) == (in.Prefix == nil) {
 		return apierr.New("MalformedXML", "A lifecycle rule needs either Filter or Prefix. An empty Filter selects all objects.")
+	}
+	if max(len(ptr.Val(in.Prefix)), len(ptr.Val(ptr.Val(f).Prefix)), len(ptr.Val(ptr.Val(ptr.Val(f).And).Prefix))) > maxPrefix {
+		return invalid("A prefix can have at most %d bytes.", maxPrefix)
 	}
 	if f == nil {
 		rule.Filter, rule.Prefix = model.FilterLegacy, *in.Prefix

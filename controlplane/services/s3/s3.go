@@ -90,7 +90,7 @@ func Find(c *action.Call, name, expectedOwner *string) (*model.Bucket, error) {
 		return nil, errNoSuchBucket
 	}
 	if b.Account != c.Account && store.Accounts.Get(c, b.Account).Locked() { // the owner gets the reason from Authorize
-		return nil, apierr.WithStatus(http.StatusForbidden, "AllAccessDisabled", "All access to this bucket has been disabled.")
+		return nil, ErrDisabled
 	}
 	if expectedOwner != nil && *expectedOwner != b.Account {
 		return nil, denied("The bucket does not belong to the expected account.")
@@ -110,6 +110,9 @@ func change[Out any](c *action.Call, name, expectedOwner *string, edit func(*mod
 	}
 	return new(Out), store.Buckets.Put(c.Tx, &next)
 }
+
+// ErrDisabled is for the buckets of a locked account.
+var ErrDisabled = apierr.WithStatus(http.StatusForbidden, "AllAccessDisabled", "All access to this bucket has been disabled.")
 
 var errNoSuchBucket = notFound("NoSuchBucket", "The specified bucket does not exist.")
 

@@ -19,7 +19,8 @@ import (
 // sizeLoop measures each bucket every four hours, for the usage ledger. A measurement visits every object.
 func (a *API) sizeLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "bucket-size", Do: a.measure, Rarely: 4 * 3600, Timeout: time.Hour, Backoff: [2]time.Duration{time.Minute, time.Hour},
+		Name: "bucket-size", Do: a.measure, Rarely: 4 * 3600,
+		Account: store.Buckets.Account, Timeout: time.Hour, Backoff: [2]time.Duration{time.Minute, time.Hour},
 		Keys: func(v store.View) iter.Seq[string] {
 			names := map[string]bool{}
 			for b := range store.Buckets.List(v) {

@@ -10,6 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/services/admission"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/internal/apierr"
 )
@@ -18,14 +20,17 @@ import (
 type API struct{ limits *quota.Limits }
 
 // With returns the constructor of the service.
-func With(cloud map[string]int) func(*kit.Env) kit.Service {
+func With(regions []string, cloud map[string]int) func(*kit.Env) kit.Service {
 	return func(env *kit.Env) kit.Service {
 		a := &API{&quota.Limits{Cloud: cloud}}
 		register := func(r *kit.Registry) {
 			a.limits.All = env.Quotas() // complete only after all constructors have run
 			a.register(r)
 		}
-		return kit.Service{API: servicequotas.Service, Register: register, Tags: a.resourceTags, TagIndex: a.tagIndex()}
+		return kit.Service{
+			API: servicequotas.Service, Register: register, Tags: a.resourceTags, TagIndex: a.tagIndex(),
+			Quotas: []quota.Quota{admission.QuotaState}, Loops: []reconcile.Loop{quota.AdoptLoop(a.limits, regions)},
+		}
 	}
 }
 
@@ -69,6 +74,8 @@ var serviceNames = map[string]string{
 	"budgets":        "AWS Budgets",
 	"ebs":            "Amazon Elastic Block Store (Amazon EBS)",
 	"ec2":            "Amazon Elastic Compute Cloud (Amazon EC2)",
+	"logs":           "Amazon CloudWatch Logs",
+	"servicequotas":  "Service Quotas",
 	"route53":        "Amazon Route 53",
 	"s3":             "Amazon Simple Storage Service (Amazon S3)",
 	"fis":            "AWS Fault Injection Service",

@@ -105,14 +105,20 @@ func (c *Caller) Update(change func(*store.Tx) error) {
 // Do runs a request, formatted as by fmt.Sprintf. An error ends the test.
 func (c *Caller) Do(request string, args ...any) Answer {
 	c.t.Helper()
-	out, err := c.run(fmt.Sprintf(request, args...))
+	answer, err := c.Try(fmt.Sprintf(request, args...))
 	if err != nil {
 		c.t.Fatalf("%.200s: %v", fmt.Sprintf(request, args...), err)
 	}
+	return answer
+}
+
+// Try runs a request that may fail.
+func (c *Caller) Try(request string) (Answer, error) {
+	out, err := c.run(request)
 	answer := Answer{t: c.t}
 	text, _ := json.Marshal(out) // generated types have only what JSON can hold
 	_ = json.Unmarshal(text, &answer.tree)
-	return answer
+	return answer, err
 }
 
 // Refused checks that a request fails. want is the error code, optionally followed by ": " and a part of the message.

@@ -47,7 +47,7 @@ func NewDB(t testing.TB) *store.Memory {
 	db := store.NewMemory()
 	err := db.Update(context.Background(), store.Meta{}, func(tx *store.Tx) (err error) {
 		for _, account := range []string{Account, Operator} {
-			err = errors.Join(err, store.Accounts.Put(tx, &model.Account{ID: account, Name: account, Limited: account == Account}),
+			err = errors.Join(err, store.Accounts.Put(tx, &model.Account{ID: account, Name: account, Limited: account == Account, QuotaSchema: store.Schema}),
 				store.AccessKeys.Put(tx, &model.AccessKey{ID: "AK" + account, Secret: secret, Account: account, User: "root"}),
 				ec2.EnsureAccountNetwork(tx, account, Region, []string{Zone}))
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -50,15 +51,16 @@ func publish(c *action.Call, in *sns.PublishInput) (*sns.PublishResponse, error)
 	}
 	var texts map[string]string
 	if in.MessageStructure != nil {
-		if *in.MessageStructure != "json" || json.Unmarshal([]byte(m.Message), &texts) != nil || texts["default"] == "" {
+		if *in.MessageStructure != "json" || bounded.UnmarshalJSON(m.Message, &texts) != nil || texts["default"] == "" {
 			return nil, invalid("Message Structure - the message must be a JSON object that maps protocols to strings and has a default entry.")
 		}
 		m.Message = texts["default"]
 	}
-	if _, err := findTopic(c, m.TopicARN); err != nil {
-		return nil, err
+	t := store.Topics.Get(c, m.TopicARN) // another account's topic has allowed the caller by its policy
+	if t == nil || t.Region != c.Region || t.Account != c.Account && t.Attributes["Policy"] == "" {
+		return nil, errNoTopic
 	}
-	id, err := eventbus.Publish(c.Tx, c.Owner(), m, texts)
+	id, err := eventbus.Publish(c.Tx, t.Owned, m, texts)
 	return &sns.PublishResponse{MessageId: &id}, refusal(err)
 }
 
@@ -73,7 +75,9 @@ func addAlarmActions(to *alarm.Actions) {
 		},
 		Do: func(_ context.Context, tx *store.Tx, h alarm.Happened) error {
 			subject := fmt.Sprintf("%s: %.60q in %s", h.Alarm.State, h.Alarm.Name, h.Alarm.Region)
-			_, err := eventbus.Publish(tx, h.Alarm.Owned, eventbus.Message{TopicARN: h.ARN, Subject: subject, Message: string(ofAlarm(h))}, nil)
+			_, err := eventbus.Publish(tx, h.Alarm.Owned, eventbus.Message{
+				TopicARN: h.ARN, Subject: subject, Message: string(ofAlarm(h)), From: eventbus.Sender{Service: "cloudwatch", Source: h.Alarm.ARN()},
+			}, nil)
 			return err
 		},
 	})

@@ -4,7 +4,6 @@ package sns
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"regexp"
@@ -16,10 +15,13 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sns"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/arn"
 	"github.com/micacloud/mica/internal/ptr"
 )
 
@@ -37,7 +39,7 @@ var (
 func New(env *kit.Env) kit.Service {
 	addAlarmActions(env.Alarms)
 	return kit.Service{
-		API: sns.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex,
+		API: sns.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, ResourcePolicy: policyOf,
 		Sensitive: map[string]string{"Subscribe": "Endpoint", "ConfirmSubscription": "Token"},
 	}
 }
@@ -48,7 +50,7 @@ func (d api) register(r *kit.Registry) {
 	spec := func(name string, mutates bool, partial ...string) wire.Spec {
 		return wire.Spec{Service: "sns", Name: name, Mutates: mutates, Resource: "topic", Partial: strings.Join(partial, "")}
 	}
-	wire.Handle(r, spec("CreateTopic", true, "no FIFO topics or encryption; topic policies are stored but not enforced"), createTopic)
+	wire.Handle(r, spec("CreateTopic", true, "no FIFO topics or encryption; a policy can allow other accounts only to publish"), createTopic)
 	wire.Handle(r, spec("DeleteTopic", true), deleteTopic)
 	wire.Handle(r, spec("ListTopics", false), listTopics)
 	wire.Handle(r, spec("GetTopicAttributes", false), topicAttributes)
@@ -87,11 +89,21 @@ func resources(c *action.Call, _ string, in wire.Input) []wire.Resource {
 	return []wire.Resource{topic}
 }
 
+var errNoTopic = apierr.WithStatus(404, "NotFound", "Topic does not exist")
+
+// policyOf implements kit.Service.ResourcePolicy.
+func policyOf(c *action.Call, a arn.ARN) (owner, document string) {
+	if document = ptr.Val(store.Topics.Get(c, a.String())).Attributes["Policy"]; document != "" && !iam.IsResourcePolicy(document) {
+		document = ""
+	}
+	return a.Account, document
+}
+
 // findTopic returns a copy of one of the caller's topics.
 func findTopic(c *action.Call, id string) (*model.Topic, error) {
 	t := store.Topics.Get(c, id)
 	if t == nil || t.Owned != c.Owner() {
-		return nil, apierr.WithStatus(404, "NotFound", "Topic does not exist")
+		return nil, errNoTopic
 	}
 	next := *t
 	next.Attributes = model.Tags(t.Attributes).Clone()
@@ -106,7 +118,7 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicRe
 		return nil, invalid("Topic Name. It must consist of up to 256 letters, digits, hyphens and underscores. FIFO topics are not supported.")
 	}
 	for _, name := range slices.Sorted(maps.Keys(in.Attributes)) {
-		if err := setAttribute(t, name, in.Attributes[name]); err != nil {
+		if err := setAttribute(c, t, name, in.Attributes[name]); err != nil {
 			return nil, err
 		}
 	}
@@ -136,15 +148,21 @@ func hasAttributes(t *model.Topic, want map[string]string) bool {
 
 // setAttribute sets DisplayName or Policy. Other attributes accept only the values that turn them off, which Terraform sends.
 // KmsMasterKeyId and the feedback roles would need kit.UseKey and kit.PassRole in resources before they could be accepted.
-func setAttribute(t *model.Topic, name, value string) error {
+func setAttribute(c *action.Call, t *model.Topic, name, value string) error {
 	supported := name == "Policy" || name == "DisplayName"
 	switch {
 	case value == "", !supported && (value == "false" || value == "0"):
 		delete(t.Attributes, name)
 	case !supported:
 		return invalid("The attribute %.100s is not supported. The supported topic attributes are DisplayName and Policy.", name)
-	case name == "Policy" && (len(value) > 30<<10 || json.Unmarshal([]byte(value), new(map[string]any)) != nil):
+	case name == "Policy" && len(value) > 30<<10:
 		return invalid("Policy must be a JSON object of at most 30 KB.")
+	case name == "Policy":
+		bound, err := iam.BindPolicy(c, policy.Resource, value)
+		if err != nil {
+			return invalid("Policy is not valid, or names a principal that does not exist: %.500s", err.Error())
+		}
+		t.Attributes[name] = bound
 	case name == "DisplayName" && utf8.RuneCountInString(value) > 100:
 		return invalid("DisplayName must not exceed 100 characters.")
 	default:
@@ -189,13 +207,14 @@ func topicAttributes(c *action.Call, in *sns.GetTopicAttributesInput) (*sns.GetT
 			`"Action":["SNS:Publish","SNS:Subscribe"],"Resource":%q,"Condition":{"StringEquals":{"AWS:SourceOwner":%q}}}]}`, t.ID, t.Account),
 	}
 	maps.Copy(out, t.Attributes)
+	out["Policy"] = iam.ShowPolicy(c, policy.Resource, out["Policy"])
 	return &sns.GetTopicAttributesResponse{Attributes: out}, nil
 }
 
 func setTopicAttribute(c *action.Call, in *sns.SetTopicAttributesInput) (*sns.SetTopicAttributesResult, error) {
 	t, err := findTopic(c, *in.TopicArn)
 	if err == nil {
-		err = setAttribute(t, *in.AttributeName, ptr.Val(in.AttributeValue))
+		err = setAttribute(c, t, *in.AttributeName, ptr.Val(in.AttributeValue))
 	}
 	if err != nil {
 		return nil, err

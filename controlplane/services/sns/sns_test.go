@@ -2,9 +2,12 @@ package sns_test
 
 import (
 	"encoding/base64"
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
@@ -34,7 +37,7 @@ func TestCreateTopic(t *testing.T) {
 	c.Refused("Unsupported: DataProtectionPolicy", `CreateTopic {"Name":"a","DataProtectionPolicy":"{}"}`)
 
 	c.Do(setAttribute, "DisplayName", "Alerts")
-	c.Do(setAttribute, "Policy", "{}")
+	c.Do(setAttribute, "Policy", `{"Statement":{"Effect":"Allow","Principal":"*","Action":"sns:Publish","Resource":"*"}}`)
 	c.Do(`CreateTopic {"Name":"alerts","Attributes":{"DisplayName":"Alerts"}}`).Want("TopicArn", c.Vars["topic"])
 	c.Refused("InvalidParameter: already exists", `CreateTopic {"Name":"alerts","Attributes":{"DisplayName":"Other"}}`)
 	c.Refused("InvalidParameter: already exists", `CreateTopic {"Name":"alerts","Tags":[{"Key":"team","Value":"b"}]}`)
@@ -150,15 +153,21 @@ func TestLimitsAndPages(t *testing.T) {
 
 func TestOtherAccountsAndRegionsDoNotFindATopic(t *testing.T) {
 	c := setup(t, false)
-	for _, other := range []*servicetest.Caller{c.Root(servicetest.Operator, servicetest.Region), c.Root(servicetest.Account, "us-east-1")} {
-		other.Refused("NotFound", publish, `"Message":"m"`)
-		other.Refused("NotFound", subscribe, "http", "http://a.example")
-		other.Refused("NotFound", setAttribute, "DisplayName", "x")
-		other.Refused("NotFound", `ListSubscriptionsByTopic {"TopicArn":"$topic"}`)
-		other.Refused("NotFound", `GetSubscriptionAttributes {"SubscriptionArn":"$hook"}`)
-		other.Refused("ResourceNotFound", `ListTagsForResource {"ResourceArn":"$topic"}`)
-		other.Do(`Unsubscribe {"SubscriptionArn":"$hook"}`)
-		other.Do(`DeleteTopic {"TopicArn":"$topic"}`)
+	stranger, elsewhere := c.Root(servicetest.Operator, servicetest.Region), c.Root(servicetest.Account, "us-east-1")
+	for request, code := range map[string]string{
+		fmt.Sprintf(publish, `"Message":"m"`):                   "NotFound",
+		fmt.Sprintf(subscribe, "http", "http://a.example"):      "NotFound",
+		fmt.Sprintf(setAttribute, "DisplayName", "x"):           "NotFound",
+		`ListSubscriptionsByTopic {"TopicArn":"$topic"}`:        "NotFound",
+		`GetSubscriptionAttributes {"SubscriptionArn":"$hook"}`: "NotFound",
+		`ListTagsForResource {"ResourceArn":"$topic"}`:          "ResourceNotFound",
+	} {
+		stranger.Denied("%s", request)
+		elsewhere.Refused(code, "%s", request)
+	}
+	for _, request := range []string{`Unsubscribe {"SubscriptionArn":"$hook"}`, `DeleteTopic {"TopicArn":"$topic"}`} {
+		stranger.Denied("%s", request)
+		elsewhere.Do("%s", request)
 	}
 	c.Do(`GetTopicAttributes {"TopicArn":"$topic"}`).Want("Attributes.SubscriptionsConfirmed", "1")
 }
@@ -190,4 +199,33 @@ func TestPolicies(t *testing.T) {
 	c.User(all, servicetest.DenyIf("ForAnyValue:StringEquals", "aws:TagKeys", "team")).
 		Denied(`UntagResource {"ResourceArn":"$topic","TagKeys":["team"]}`)
 	c.User(kit.AllowAll("sns:CreateTopic")).Denied(`CreateTopic {"Name":"a","Tags":[{"Key":"a","Value":""}]}`)
+}
+
+func TestTopicPoliciesAreEnforced(t *testing.T) {
+	c := setup(t, false)
+	const publish = `Publish {"TopicArn":"$topic","Message":"hello"}`
+	setPolicy := func(effect, principal string) {
+		c.Do(setAttribute, "Policy", fmt.Sprintf(`{"Statement":{"Effect":%q,"Principal":%s,"Action":"sns:Publish","Resource":"*"}}`, effect, principal))
+	}
+	user, other := c.User(`{"Effect":"Allow","Action":"sns:*","Resource":"*"}`), c.Root(servicetest.Operator, servicetest.Region)
+	if _, err := other.Try(publish); err == nil {
+		t.Error("another account can publish without a policy")
+	}
+	setPolicy("Allow", `{"AWS":"`+servicetest.Operator+`"}`)
+	other.Do(publish)
+	user.Do(publish)
+
+	setPolicy("Deny", `"*"`)
+	for _, caller := range []*servicetest.Caller{c, user, other} {
+		caller.Denied(publish)
+	}
+	c.Update(func(tx *store.Tx) error {
+		m := eventbus.Message{TopicARN: c.Vars["topic"], From: eventbus.Sender{Service: "cloudwatch"}}
+		if _, err := eventbus.Publish(tx, store.Topics.Get(tx, m.TopicARN).Owned, m, nil); !errors.Is(err, eventbus.ErrDenied) {
+			t.Errorf("a service got %v", err)
+		}
+		return nil
+	})
+	c.Do(setAttribute, "Policy", `{"Statement":{"Effect":"Deny","Principal":"*","Action":"sns:*","Resource":"*"}}`)
+	setPolicy("Allow", `"*"`) // the root user is never locked out
 }

@@ -1,7 +1,6 @@
 package ssm
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/ids"
 	"github.com/micacloud/mica/internal/ptr"
 )
@@ -171,15 +171,24 @@ func matches(pattern, value string) error {
 	if pattern == "" {
 		return nil
 	}
-	form, err := regexp.Compile(pattern)
+	matched, err := recentMatches.Get(func() (bool, error) {
+		form, err := bounded.Regexp(pattern, new(maxPatternSize))
+		return err == nil && form.MatchString(value), err
+	}, pattern, value)
 	if err != nil {
-		return apierr.New("InvalidAllowedPatternException", "AllowedPattern is not a supported regular expression: %s.", apierr.Clip(strings.TrimPrefix(err.Error(), "error parsing regexp: ")))
+		return apierr.New("InvalidAllowedPatternException", "AllowedPattern is not a supported regular expression: %s.",
+			apierr.Clip(strings.TrimPrefix(err.Error(), "error parsing regexp: ")))
 	}
-	if !form.MatchString(value) {
+	if !matched {
 		return apierr.New("ParameterPatternMismatchException", "Parameter value, cannot be validated against allowedPattern: %s", apierr.Clip(pattern))
 	}
 	return nil
 }
+
+// maxPatternSize has room for a pattern that counts each character of the longest value.
+const maxPatternSize = 10_000
+
+var recentMatches = bounded.Memo[bool]{Size: 1024}
 
 // forget removes the oldest version when there would be too many.
 func forget(c *action.Call, p *model.Parameter) error {

@@ -25,6 +25,7 @@ func New(env *kit.Env) kit.Service {
 func (a *API) register(r *kit.Registry) {
 	const parameter = "parameter"
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "PutParameter", Mutates: true, Resource: parameter, Partial: "no parameter policies"}, a.putParameter)
+	r.Rehearse("ssm:PutParameter") // it matches the value against a pattern
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameter", Resource: parameter}, a.getParameter)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParameters", Resource: parameter}, a.getParameters)
 	wire.Handle(r, wire.Spec{Service: "ssm", Name: "GetParametersByPath", Resource: parameter}, a.getParametersByPath)

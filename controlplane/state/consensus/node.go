@@ -28,6 +28,8 @@ type Node struct {
 	wg    sync.WaitGroup
 	once  sync.Once // closing
 
+	longest longest
+
 	leads atomic.Bool           // an epoch of ours is open
 	dead  atomic.Pointer[error] // why this server cannot go on
 

@@ -54,6 +54,9 @@ type batch struct {
 // Update implements store.DB. It serves on the leader only.
 func (n *Node) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
 	for {
+		if err := ctx.Err(); err != nil { // otherwise the select could still queue the call
+			return errors.Join(store.ErrNotLeader, err)
+		}
 		c := &call{meta: m, fn: fn, done: make(chan error, 1)}
 		select {
 		case n.queue <- c:
@@ -192,6 +195,7 @@ func (l *line) exec(c *call) {
 		return
 	}
 	c.taken = true
+	defer l.timed(c.meta, time.Now())
 	wrote, err := l.work.Exec(l.cfg.Now(), c.meta, c.fn)
 	if c.err = err; wrote {
 		l.calls = append(l.calls, c)

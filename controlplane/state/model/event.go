@@ -1,7 +1,10 @@
 package model
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
+	"strings"
 	"time"
 )
 
@@ -82,4 +85,16 @@ type Delivery struct {
 	Made   time.Time
 	Tries  int
 	Next   time.Time // not before
+}
+
+// MailTarget begins the target of a delivery that goes to an address without a subscription. No webhook has this scheme.
+const MailTarget = "mailto:"
+
+// Queue names the target's share of the deliveries in progress. All of an account's mail goes to one server, and has one share.
+func (d *Delivery) Queue() string {
+	if strings.HasPrefix(d.Target, MailTarget) || strings.HasPrefix(d.Rule, "arn:") && strings.HasPrefix(d.Target, "email") {
+		return "mail"
+	}
+	sum := sha256.Sum256([]byte(d.Rule + " " + d.Target))
+	return hex.EncodeToString(sum[:8])
 }

@@ -44,6 +44,9 @@ type ZoneVPC struct{ Region, ID string }
 type RecordSet struct {
 	ID   string // RecordSetID
 	Zone string
+	// Account counts the row for the account's quota. It is empty in rows from before schema 15.
+	Account string `since:"15"`
+
 	Name string
 	Type string // A, AAAA, CNAME, ...
 	TTL  int64  // in seconds; an alias has none

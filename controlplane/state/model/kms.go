@@ -16,6 +16,8 @@ type KMSKey struct {
 	Window   int
 	Policy   string // a document, with users and roles as unique ids (iam.BindPolicy)
 	Tags     Tags
+	// BindsRoot says that Policy also applies to root users. A policy from before schema 15 was written without that in mind.
+	BindsRoot bool `since:"15"`
 	// Materials are what it encrypted with, the newest last. None is ever dropped: each has its number in what
 	// it encrypted.
 	Materials []KMSMaterial

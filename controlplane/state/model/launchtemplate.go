@@ -17,7 +17,10 @@ type LaunchTemplate struct {
 
 // LaunchTemplateVersion is a version of a launch template. Nothing changes in it.
 type LaunchTemplateVersion struct {
-	ID          string // see store.TemplateVersion
+	ID string // see store.TemplateVersion
+	// Account counts the row for the account's quota. It is empty in rows from before schema 15.
+	Account string `since:"15"`
+
 	Template    string
 	Number      int64
 	Description string

@@ -82,6 +82,8 @@ type LogStream struct {
 	Group   string // its ID
 	Name    string
 	Created time.Time
+	// Account counts the row for the account's quota. It is empty in rows from before schema 15.
+	Account string `since:"15"`
 }
 
 // LogEvent is a line of a stream. It is no row.

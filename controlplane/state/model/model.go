@@ -75,6 +75,8 @@ type Account struct {
 	// Limited says that quotas of the hosts' own capacity hold for it. Those that were made before
 	// there were any are not, nor is the operator's.
 	Limited bool `since:"2"`
+	// QuotaSchema is the newest schema whose quotas apply to the account. See quota.Quota.Since.
+	QuotaSchema int `since:"15"`
 	// Serial has, by region, whether the serial console of instances may be used; see SerialConsole.
 	Serial map[string]bool `since:"2"`
 	// SnapshotSharing has, by region, what of sharing snapshots with all is blocked, in EC2's words.

@@ -15,11 +15,17 @@ import (
 type cache struct {
 	keys  atomic.Pointer[Keys] // of secrets; nil: they are kept as they are
 	pages [cachePages]atomic.Pointer[cachePage]
+	bytes atomic.Int64  // of the cached encodings
+	hand  atomic.Uint32 // the place that is emptied next
 }
 
 const (
 	cachePages = 64
 	pageRows   = 512
+
+	// A cached row takes two to three times the size of its encoding, so the cache limits those sizes too.
+	cacheBytes    = 24 << 20
+	largestCached = 32 << 10
 )
 
 type cachePage struct {
@@ -48,7 +54,7 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	i, tag := h%pageRows, uint32(h>>9)|1
 	had := p.tags[i].Load()
 	if had == tag {
-		if old := p.rows[i].Load(); old.t == t && old.encoded == string(encoded) {
+		if old := p.rows[i].Load(); old != nil && old.t == t && old.encoded == string(encoded) {
 			return old.row
 		}
 	}
@@ -60,9 +66,31 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	if !c.open(t, row) {
 		return row // the key may come
 	}
-	if !t.uncached && (asked || had == tag || had == 0) {
-		p.rows[i].Store(&cached{t, s, row})
-		p.tags[i].Store(tag)
+	fits := c.bytes.Load()+int64(len(s)) <= cacheBytes
+	if !t.uncached && len(s) <= largestCached && (asked || had == tag || had == 0 && fits) {
+		c.replace(p, i, tag, &cached{t, s, row})
+		c.shrink()
 	}
 	return row
+}
+
+// replace puts a row into a place, or empties the place if next is nil.
+func (c *cache) replace(p *cachePage, i uint64, tag uint32, next *cached) {
+	if next != nil {
+		c.bytes.Add(int64(len(next.encoded)))
+	}
+	if old := p.rows[i].Swap(next); old != nil {
+		c.bytes.Add(-int64(len(old.encoded)))
+	}
+	p.tags[i].Store(tag)
+}
+
+// shrink empties places in turn until the cache is within its size.
+func (c *cache) shrink() {
+	for c.bytes.Load() > cacheBytes {
+		at := uint64(c.hand.Add(1))
+		if p := c.pages[at/pageRows%cachePages].Load(); p != nil {
+			c.replace(p, at%pageRows, 0, nil)
+		}
+	}
 }

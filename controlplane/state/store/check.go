@@ -6,8 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
-// CheckIndexes compares every index with what the rows say it should hold, for tests and
-// for a doctor.
+// CheckIndexes compares every index, and the sizes of the accounts, with the rows. It is for tests and for mica doctor.
 func (v View) CheckIndexes() error {
 	for _, t := range schema.sorted {
 		for i := range t.indexes {
@@ -16,7 +15,7 @@ func (v View) CheckIndexes() error {
 			}
 		}
 	}
-	return nil
+	return v.checkSizes()
 }
 
 // checkIndex finds every row under all its keys, and no entry besides.

@@ -67,7 +67,7 @@ func (l *Line) Exec(now time.Time, m Meta, fn func(*Tx) error) (wrote bool, err 
 	for i, c := range changes {
 		set.Ops[i] = Op{Table: c.t.name, ID: c.id, Row: c.encoded}
 	}
-	if err := appendSet(&l.body, &set, tx.schema, tx.size); err != nil {
+	if err := appendSet(&l.body, &set, tx.schema, tx.logged); err != nil {
 		return false, err
 	}
 	l.sets++

@@ -59,6 +59,7 @@ type table struct {
 	secrets  []secretField
 	header   tableHeader
 	uncached bool
+	owner    func(row any) string // nil if the rows do not count for an account
 }
 
 type index struct {
@@ -161,6 +162,7 @@ func closeSchema() (trees int) {
 			t.slot = schema.trees
 			t.codec = codecOf(reflect.TypeOf(t.new()).Elem(), Schema)
 			t.secrets = secretsOf(name, reflect.TypeOf(t.new()).Elem())
+			t.owner = t.findOwner()
 			schema.trees++
 			for i := range t.indexes {
 				t.indexes[i].slot = schema.trees

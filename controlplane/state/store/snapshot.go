@@ -25,6 +25,8 @@ type header struct {
 	Tables []tableHeader `cbor:"5,keyasint"`
 	// Writer is the Schema of the program that wrote it: its indexes are that one's.
 	Writer int `cbor:"6,keyasint,omitempty"`
+	// Sizes has the sizes of the accounts. Older programs ignore it.
+	Sizes []byte `cbor:"7,keyasint,omitempty"`
 }
 
 type tableHeader struct {
@@ -82,7 +84,7 @@ func checksum(length, data []byte) uint32 {
 // WriteTo implements io.WriterTo.
 func (s Snapshot) WriteTo(out io.Writer) (int64, error) {
 	f := &frames{w: bufio.NewWriterSize(out, 1<<16)}
-	h := header{Schema: s.schema, Epoch: s.Epoch, Rev: s.Rev, At: s.at, Writer: Schema}
+	h := header{Schema: s.schema, Epoch: s.Epoch, Rev: s.Rev, At: s.at, Writer: Schema, Sizes: encodeSizes(s.db.sizes)}
 	tables := s.tables()
 	for _, t := range tables {
 		h.Tables = append(h.Tables, t.header)
@@ -178,7 +180,7 @@ func readSnapshot(in *bufio.Reader) (*state, error) {
 	if _, err := in.Peek(1); err != io.EOF {
 		return nil, fmt.Errorf("%w: unexpected trailing data", errDamaged)
 	}
-	return next, nil
+	return next, next.db.restoreSizes(&h)
 }
 
 // read reads a table with its indexes and returns how many entries there were. What has

@@ -17,8 +17,7 @@ func (t *Table[R]) Since(schema int) *Table[R] {
 	return t
 }
 
-// Uncached keeps a table's rows out of the cache, which limits the number of its rows but not their size. It is for large rows
-// that are read in bulk.
+// Uncached keeps a table's rows out of the cache. It is for rows that are read in bulk, and would displace more useful rows.
 //
 //go:noinline
 func (t *Table[R]) Uncached() *Table[R] {
@@ -60,6 +59,31 @@ func (t *Table[R]) Has(r Reader, index, key string) bool { return t.table.firstI
 //
 //go:noinline
 func (t *Table[R]) Count(r Reader, index, prefix string) int { return t.table.count(r, index, prefix) }
+
+// Account returns the account of the row with a key. It is "" if the row does not exist, or the table is not counted.
+//
+//go:noinline
+func (t *Table[R]) Account(r Reader, id string) string {
+	if row := r.get(rowKey{t.table, id}); row != nil && t.table.owner != nil {
+		return t.table.owner(row)
+	}
+	return ""
+}
+
+// Len returns the number of rows.
+//
+//go:noinline
+func (t *Table[R]) Len(r Reader) int {
+	r.saw(t.table.slot, "")
+	return r.tree(t.table.slot).Len()
+}
+
+// Bytes returns the size of an account's rows. It is 0 for a table that is not counted (bounds.go).
+//
+//go:noinline
+func (t *Table[R]) Bytes(r Reader, account string) int64 {
+	return r.size(sumKey{account, t.table.name})
+}
 
 // List yields all rows in the order of their keys. A transaction may write during any iteration, which continues with the
 // rows as they were at its start.

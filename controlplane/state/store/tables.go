@@ -27,7 +27,14 @@ var (
 	ParameterVersions = Define("parameter_versions", func(r *model.ParameterVersion) string { return r.ID }).Since(2)
 
 	// KMSAliases are by the "key" that they name, and KMSGrants too.
-	KMSKeys    = Define("kms_keys", func(r *model.KMSKey) string { return r.ID }, by("owner", func(r *model.KMSKey) string { return Key(r.Account, r.Region) })).Since(2)
+	KMSKeys = Define("kms_keys", func(r *model.KMSKey) string { return r.ID },
+		by("owner", func(r *model.KMSKey) string { return Key(r.Account, r.Region) }),
+		by("binds_root", func(r *model.KMSKey) string {
+			if !r.BindsRoot {
+				return ""
+			}
+			return BindsRoot
+		})).Since(2)
 	KMSAliases = Define("kms_aliases", func(r *model.KMSAlias) string { return r.ID }, by("key", func(r *model.KMSAlias) string { return r.Key })).Since(2)
 	KMSGrants  = Define("kms_grants", func(r *model.KMSGrant) string { return r.ID }, by("key", func(r *model.KMSGrant) string { return r.Key })).Since(2)
 
@@ -37,7 +44,7 @@ var (
 		by("quota", func(r *model.QuotaRequest) string { return Key(r.Account, r.Region, r.Name) })).Since(2)
 
 	// EventRules have an index "listens", by Key(account, region), of those that are enabled and have a
-	// pattern, and "due" by when a schedule is; Deliveries have "due", too.
+	// pattern, and "due" by when a schedule is; Deliveries have "due" too, and "queue" by Key(account, queue, Due).
 	EventRules = Define("event_rules", func(r *model.EventRule) string { return r.ID },
 		by("listens", func(r *model.EventRule) string {
 			if !r.Enabled || r.Pattern == "" {
@@ -51,10 +58,12 @@ var (
 			}
 			return Due(r.Next)
 		})).Since(2)
-	Events     = Define("events", func(r *model.Event) string { return r.ID }).Since(2)
+	Events = Define("events", func(r *model.Event) string { return r.ID },
+		by("account", func(r *model.Event) string { return r.Account })).Since(2)
 	Deliveries = Define("deliveries", func(r *model.Delivery) string { return r.ID },
 		by("account", func(r *model.Delivery) string { return r.Account }),
-		by("due", func(r *model.Delivery) string { return Due(r.Next) })).Since(2)
+		by("due", func(r *model.Delivery) string { return Due(r.Next) }),
+		by("queue", func(r *model.Delivery) string { return Key(r.Account, r.Queue(), Due(r.Next)) })).Since(2)
 
 	// Topics and Subscriptions have an index "owner" by Key(account, region).
 	Topics        = Define("topics", func(r *model.Topic) string { return r.ID }, by("owner", func(r *model.Topic) string { return Key(r.Account, r.Region) })).Since(5)
@@ -228,6 +237,12 @@ var (
 
 	SpotRequests = Define("spot_requests", func(r *model.SpotRequest) string { return r.ID },
 		by("account", func(r *model.SpotRequest) string { return r.Account }),
+		by("open", func(r *model.SpotRequest) string {
+			if r.State != model.SpotOpen {
+				return ""
+			}
+			return Key(r.Account, r.Region)
+		}),
 		by("region", func(r *model.SpotRequest) string { return r.Region })).Since(5)
 	SpotPrices = Define("spot_prices", func(r *model.SpotPrice) string { return r.ID }).Since(5)
 	Fleets     = Define("fleets", func(r *model.Fleet) string { return r.ID }, by("account", func(r *model.Fleet) string { return r.Account })).Since(5)
@@ -452,6 +467,9 @@ func TemplateVersion(template string, number int64) string {
 
 // Due is a time as the indexes "due" have it: earlier ones come first.
 func Due(at time.Time) string { return at.UTC().Format("2006-01-02T15:04:05.000000000") }
+
+// BindsRoot is the one key of the index "binds_root".
+const BindsRoot = "yes"
 
 // InBin is the one key of the indexes "binned": they have what is in the recycle bin.
 const InBin = "bin"

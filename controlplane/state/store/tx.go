@@ -38,6 +38,7 @@ type Reader interface {
 	saw(slot int, key string)
 	get(rowKey) any
 	rows() *cache
+	size(sumKey) int64
 	// Knows reports whether all servers understand a schema.
 	Knows(schema int) bool
 }
@@ -113,7 +114,7 @@ type Tx struct {
 	readOnly bool
 	changes  []change
 	at       map[rowKey]int // into changes, once there are many
-	size     int            // about what the changes take in the log
+	logged   int            // about what the changes take in the log
 }
 
 // newTx opens a transaction that writes to a batch at a time.
@@ -170,13 +171,13 @@ func (tx *Tx) note(k rowKey, before, after any, encoded, was []byte) {
 			}
 		}
 	}
-	tx.size += len(encoded)
+	tx.logged += len(encoded)
 	if found {
-		tx.size -= len(tx.changes[i].encoded)
+		tx.logged -= len(tx.changes[i].encoded)
 		tx.changes[i].after, tx.changes[i].encoded = after, encoded
 		return
 	}
-	tx.size += len(k.t.name) + len(k.id) // what a deletion takes
+	tx.logged += len(k.t.name) + len(k.id) // what a deletion takes
 	tx.changes = append(tx.changes, change{k, before, after, encoded, was})
 	if tx.at == nil && len(tx.changes) > many {
 		tx.at = make(map[rowKey]int, 4*many)
@@ -253,8 +254,8 @@ func (tx *Tx) set(k rowKey, before, after any) error {
 	}
 	tx.work.set(k, before, after, encoded)
 	tx.note(k, before, after, encoded, was)
-	if tx.size > MaxUpdate {
-		return tooLarge(tx.size, MaxUpdate)
+	if tx.logged > MaxUpdate {
+		return tooLarge(tx.logged, MaxUpdate)
 	}
 	return nil
 }

@@ -11,12 +11,13 @@ import (
 // each index. It never changes.
 type db struct {
 	trees []tree.Tree // by slot
+	sizes tree.Tree   // by sumKey
 	cache *cache
 }
 
 // newDB returns a database without rows.
 func newDB() *db {
-	d := &db{make([]tree.Tree, closeSchema()), new(cache)}
+	d := &db{make([]tree.Tree, closeSchema()), tree.New(true), new(cache)}
 	for _, t := range schema.sorted {
 		d.trees[t.slot] = tree.New(true)
 		for _, x := range t.indexes {
@@ -49,6 +50,9 @@ type working struct {
 	rows  map[rowKey]any
 	wrote []Write // in order; what was undone is in it, too
 	tree.Scratch
+
+	resized []resize         // in order, like wrote
+	grown   map[sumKey]int64 // since db
 }
 
 func newWorking(d *db) *working {
@@ -57,7 +61,7 @@ func newWorking(d *db) *working {
 
 // commit ends the batch and returns the state with it.
 func (w *working) commit() *db {
-	d := &db{slices.Clone(w.db.trees), w.db.cache}
+	d := &db{slices.Clone(w.db.trees), w.commitSizes(), w.db.cache}
 	for slot, e := range w.edits {
 		if e != nil {
 			d.trees[slot] = e.Tree()
@@ -101,6 +105,7 @@ func (w *working) owner(x *index, key string) string {
 // set replaces what is under a key, before, by after with its encoding; either row may be
 // nil.
 func (w *working) set(k rowKey, before, after any, encoded []byte) {
+	w.countWrite(k, before, after, encoded)
 	w.rows[k] = after
 	w.wrote = append(w.wrote, Write{k, before, after})
 	switch {

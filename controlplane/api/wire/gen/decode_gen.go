@@ -75,7 +75,7 @@ func (v *AcceptVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.ServiceId = d.String(k)
 		case "VpcEndpointId":
 			v.VpcEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
 				}
@@ -137,7 +137,7 @@ func (v *AllocateAddressRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.CustomerOwnedIpv4Pool = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -161,7 +161,7 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.InstanceFamily = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -174,7 +174,7 @@ func (v *AllocateHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.HostMaintenance = d.Enum(k, valuesHostMaintenance)
 		case "AssetId":
 			v.AssetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AssetIds = append(v.AssetIds, *e)
 				}
@@ -210,7 +210,7 @@ func (v *ApplySecurityGroupsToClientVpnTargetNetworkRequest) DecodeQuery(d *quer
 			v.VpcId = d.String(k)
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
@@ -235,7 +235,7 @@ func (v *AssignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.Ipv6PrefixCount = d.Int(k, 32)
 		case "Ipv6Prefix":
 			v.Ipv6Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv6Prefixes = append(v.Ipv6Prefixes, *e)
 				}
@@ -244,7 +244,7 @@ func (v *AssignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.NetworkInterfaceId = d.String(k)
 		case "Ipv6Addresses":
 			v.Ipv6Addresses = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv6Addresses = append(v.Ipv6Addresses, *e)
 				}
@@ -265,7 +265,7 @@ func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query
 		switch k.Name {
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
 				}
@@ -276,7 +276,7 @@ func (v *AssignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *query
 			v.NetworkInterfaceId = d.String(k)
 		case "PrivateIpAddress":
 			v.PrivateIpAddresses = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PrivateIpAddresses = append(v.PrivateIpAddresses, *e)
 				}
@@ -606,7 +606,7 @@ func (v *AuthorizeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -629,7 +629,7 @@ func (v *AuthorizeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *q
 			v.CidrIp = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
@@ -656,7 +656,7 @@ func (v *AuthorizeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *
 			v.GroupName = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
@@ -671,7 +671,7 @@ func (v *AuthorizeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *
 			v.ToPort = d.Int(k, 32)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -825,7 +825,7 @@ func (v *CancelSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.DryRun = d.Bool(k)
 		case "SpotFleetRequestId":
 			v.SpotFleetRequestIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SpotFleetRequestIds = append(v.SpotFleetRequestIds, *e)
 				}
@@ -849,7 +849,7 @@ func (v *CancelSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *que
 			v.DryRun = d.Bool(k)
 		case "SpotInstanceRequestId":
 			v.SpotInstanceRequestIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SpotInstanceRequestIds = append(v.SpotInstanceRequestIds, *e)
 				}
@@ -939,7 +939,7 @@ func (v *ClassicLoadBalancersConfig) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "ClassicLoadBalancers":
 			v.ClassicLoadBalancers = []*ClassicLoadBalancer{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ClassicLoadBalancer)
 				e.DecodeQuery(d, k)
 				v.ClassicLoadBalancers = append(v.ClassicLoadBalancers, e)
@@ -1069,7 +1069,7 @@ func (v *CopyImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.CopyImageTags = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1114,7 +1114,7 @@ func (v *CopySnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.SourceSnapshotId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1159,7 +1159,7 @@ func (v *CpuPerformanceFactor) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ReferenceSet":
 			v.References = []*PerformanceFactorReference{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PerformanceFactorReference)
 				e.DecodeQuery(d, k)
 				v.References = append(v.References, e)
@@ -1177,7 +1177,7 @@ func (v *CpuPerformanceFactorRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 		switch k.Name {
 		case "Reference":
 			v.References = []*PerformanceFactorReferenceRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PerformanceFactorReferenceRequest)
 				e.DecodeQuery(d, k)
 				v.References = append(v.References, e)
@@ -1219,7 +1219,7 @@ func (v *CreateCapacityReservationRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.InstanceMatchCriteria = d.Enum(k, valuesInstanceMatchCriteria)
 		case "TagSpecifications":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1256,7 +1256,7 @@ func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.ServerCertificateArn = d.String(k)
 		case "Authentication":
 			v.AuthenticationOptions = []*ClientVpnAuthenticationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ClientVpnAuthenticationRequest)
 				e.DecodeQuery(d, k)
 				v.AuthenticationOptions = append(v.AuthenticationOptions, e)
@@ -1267,7 +1267,7 @@ func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "DnsServers":
 			v.DnsServers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.DnsServers = append(v.DnsServers, *e)
 				}
@@ -1286,14 +1286,14 @@ func (v *CreateClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.ClientToken = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
@@ -1373,7 +1373,7 @@ func (v *CreateCustomerGatewayRequest) DecodeQuery(d *query.Decoder, n *query.No
 			v.Type = d.Enum(k, valuesGatewayType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1432,14 +1432,14 @@ func (v *CreateDhcpOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "DhcpConfiguration":
 			v.DhcpConfigurations = []*NewDhcpConfiguration{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(NewDhcpConfiguration)
 				e.DecodeQuery(d, k)
 				v.DhcpConfigurations = append(v.DhcpConfigurations, e)
 			}
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1466,7 +1466,7 @@ func (v *CreateEgressOnlyInternetGatewayRequest) DecodeQuery(d *query.Decoder, n
 			v.VpcId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1501,7 +1501,7 @@ func (v *CreateFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
 		case "LaunchTemplateConfigs":
 			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(FleetLaunchTemplateConfigRequest)
 				e.DecodeQuery(d, k)
 				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
@@ -1523,7 +1523,7 @@ func (v *CreateFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ReplaceUnhealthyInstances = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1555,7 +1555,7 @@ func (v *CreateFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LogGroupName = d.String(k)
 		case "ResourceId":
 			v.ResourceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ResourceIds = append(v.ResourceIds, *e)
 				}
@@ -1572,7 +1572,7 @@ func (v *CreateFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LogFormat = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1600,7 +1600,7 @@ func (v *CreateImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1622,7 +1622,7 @@ func (v *CreateImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NoReboot = d.Bool(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -1646,7 +1646,7 @@ func (v *CreateInstanceConnectEndpointRequest) DecodeQuery(d *query.Decoder, n *
 			v.SubnetId = d.String(k)
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
@@ -1658,7 +1658,7 @@ func (v *CreateInstanceConnectEndpointRequest) DecodeQuery(d *query.Decoder, n *
 			v.ClientToken = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1679,7 +1679,7 @@ func (v *CreateInternetGatewayRequest) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1703,7 +1703,7 @@ func (v *CreateKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.KeyType = d.Enum(k, valuesKeyType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1741,7 +1741,7 @@ func (v *CreateLaunchTemplateRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1797,7 +1797,7 @@ func (v *CreateManagedPrefixListRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.PrefixListName = d.String(k)
 		case "Entry":
 			v.Entries = []*AddPrefixListEntry{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(AddPrefixListEntry)
 				e.DecodeQuery(d, k)
 				v.Entries = append(v.Entries, e)
@@ -1807,7 +1807,7 @@ func (v *CreateManagedPrefixListRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.MaxEntries = d.Int(k, 32)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1846,7 +1846,7 @@ func (v *CreateNatGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1857,14 +1857,14 @@ func (v *CreateNatGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.PrivateIpAddress = d.String(k)
 		case "SecondaryAllocationId":
 			v.SecondaryAllocationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecondaryAllocationIds = append(v.SecondaryAllocationIds, *e)
 				}
 			}
 		case "SecondaryPrivateIpAddress":
 			v.SecondaryPrivateIpAddresses = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecondaryPrivateIpAddresses = append(v.SecondaryPrivateIpAddresses, *e)
 				}
@@ -1926,7 +1926,7 @@ func (v *CreateNetworkAclRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1964,7 +1964,7 @@ func (v *CreateNetworkInsightsPathRequest) DecodeQuery(d *query.Decoder, n *quer
 			d.InRange(k, v.DestinationPort, 0, 65535)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -1997,7 +1997,7 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []*Ipv4PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv4PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv4Prefixes = append(v.Ipv4Prefixes, e)
@@ -2006,7 +2006,7 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.Ipv4PrefixCount = d.Int(k, 32)
 		case "Ipv6Prefix":
 			v.Ipv6Prefixes = []*Ipv6PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv6PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv6Prefixes = append(v.Ipv6Prefixes, e)
@@ -2017,7 +2017,7 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.InterfaceType = d.Enum(k, valuesNetworkInterfaceCreationType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2040,14 +2040,14 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.PrivateIpAddress = d.String(k)
 		case "SecurityGroupId":
 			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Groups = append(v.Groups, *e)
 				}
 			}
 		case "PrivateIpAddresses":
 			v.PrivateIpAddresses = []*PrivateIpAddressSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PrivateIpAddressSpecification)
 				e.DecodeQuery(d, k)
 				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
@@ -2056,7 +2056,7 @@ func (v *CreateNetworkInterfaceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.SecondaryPrivateIpAddressCount = d.Int(k, 32)
 		case "Ipv6Addresses":
 			v.Ipv6Addresses = []*InstanceIpv6Address{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceIpv6Address)
 				e.DecodeQuery(d, k)
 				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
@@ -2081,7 +2081,7 @@ func (v *CreatePlacementGroupRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.PartitionCount = d.Int(k, 32)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2121,7 +2121,7 @@ func (v *CreateReplaceRootVolumeTaskRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2194,7 +2194,7 @@ func (v *CreateRouteTableRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2225,7 +2225,7 @@ func (v *CreateSecurityGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.VpcId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2253,7 +2253,7 @@ func (v *CreateSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.VolumeId = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2284,7 +2284,7 @@ func (v *CreateSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.OutpostArn = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2319,7 +2319,7 @@ func (v *CreateSubnetCidrReservationRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2340,7 +2340,7 @@ func (v *CreateSubnetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2385,14 +2385,14 @@ func (v *CreateTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "ResourceId":
 			v.Resources = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Resources = append(v.Resources, *e)
 				}
 			}
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2412,7 +2412,7 @@ func (v *CreateTrafficMirrorFilterRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.Description = d.Text(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2462,7 +2462,7 @@ func (v *CreateTrafficMirrorFilterRuleRequest) DecodeQuery(d *query.Decoder, n *
 			v.ClientToken = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2500,7 +2500,7 @@ func (v *CreateTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *que
 			v.Description = d.Text(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2532,7 +2532,7 @@ func (v *CreateTrafficMirrorTargetRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.Description = d.Text(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2571,14 +2571,14 @@ func (v *CreateVolumePermissionModifications) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "Add":
 			v.Add = []*CreateVolumePermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CreateVolumePermission)
 				e.DecodeQuery(d, k)
 				v.Add = append(v.Add, e)
 			}
 		case "Remove":
 			v.Remove = []*CreateVolumePermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CreateVolumePermission)
 				e.DecodeQuery(d, k)
 				v.Remove = append(v.Remove, e)
@@ -2614,7 +2614,7 @@ func (v *CreateVolumeRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.VolumeType = d.Enum(k, valuesVolumeType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2652,7 +2652,7 @@ func (v *CreateVpcBlockPublicAccessExclusionRequest) DecodeQuery(d *query.Decode
 			v.InternetGatewayExclusionMode = d.Enum(k, valuesInternetGatewayExclusionMode)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2681,21 +2681,21 @@ func (v *CreateVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.PolicyDocument = d.String(k)
 		case "RouteTableId":
 			v.RouteTableIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RouteTableIds = append(v.RouteTableIds, *e)
 				}
 			}
 		case "SubnetId":
 			v.SubnetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SubnetIds = append(v.SubnetIds, *e)
 				}
 			}
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
@@ -2712,14 +2712,14 @@ func (v *CreateVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.PrivateDnsEnabled = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
 		case "SubnetConfiguration":
 			v.SubnetConfigurations = []*SubnetConfiguration{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SubnetConfiguration)
 				e.DecodeQuery(d, k)
 				v.SubnetConfigurations = append(v.SubnetConfigurations, e)
@@ -2751,7 +2751,7 @@ func (v *CreateVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Deco
 			d.Refuse(k)
 		case "NetworkLoadBalancerArn":
 			v.NetworkLoadBalancerArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NetworkLoadBalancerArns = append(v.NetworkLoadBalancerArns, *e)
 				}
@@ -2760,14 +2760,14 @@ func (v *CreateVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Deco
 			d.Refuse(k)
 		case "SupportedIpAddressType":
 			v.SupportedIpAddressTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SupportedIpAddressTypes = append(v.SupportedIpAddressTypes, *e)
 				}
 			}
 		case "SupportedRegion":
 			v.SupportedRegions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SupportedRegions = append(v.SupportedRegions, *e)
 				}
@@ -2776,7 +2776,7 @@ func (v *CreateVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Deco
 			v.ClientToken = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2796,7 +2796,7 @@ func (v *CreateVpcPeeringConnectionRequest) DecodeQuery(d *query.Decoder, n *que
 			v.PeerRegion = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2841,7 +2841,7 @@ func (v *CreateVpcRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Refuse(k, "false", "0")
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -2869,7 +2869,7 @@ func (v *CreateVpnGatewayRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Type = d.Enum(k, valuesGatewayType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -3007,7 +3007,7 @@ func (v *DeleteFleetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "FleetId":
 			v.FleetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.FleetIds = append(v.FleetIds, *e)
 				}
@@ -3031,7 +3031,7 @@ func (v *DeleteFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "FlowLogId":
 			v.FlowLogIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.FlowLogIds = append(v.FlowLogIds, *e)
 				}
@@ -3124,7 +3124,7 @@ func (v *DeleteLaunchTemplateVersionsRequest) DecodeQuery(d *query.Decoder, n *q
 			d.Length(k, v.LaunchTemplateName, 3, 128)
 		case "LaunchTemplateVersion":
 			v.Versions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Versions = append(v.Versions, *e)
 				}
@@ -3382,14 +3382,14 @@ func (v *DeleteTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "ResourceId":
 			v.Resources = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Resources = append(v.Resources, *e)
 				}
 			}
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -3505,7 +3505,7 @@ func (v *DeleteVpcEndpointServiceConfigurationsRequest) DecodeQuery(d *query.Dec
 			v.DryRun = d.Bool(k)
 		case "ServiceId":
 			v.ServiceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ServiceIds = append(v.ServiceIds, *e)
 				}
@@ -3526,7 +3526,7 @@ func (v *DeleteVpcEndpointsRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.DryRun = d.Bool(k)
 		case "VpcEndpointId":
 			v.VpcEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
 				}
@@ -3627,7 +3627,7 @@ func (v *DescribeAccountAttributesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "AttributeName":
 			v.AttributeNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AttributeNames = append(v.AttributeNames, *e)
 				}
@@ -3645,7 +3645,7 @@ func (v *DescribeAddressesAttributeRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "AllocationId":
 			v.AllocationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AllocationIds = append(v.AllocationIds, *e)
 				}
@@ -3672,7 +3672,7 @@ func (v *DescribeAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "PublicIp":
 			v.PublicIps = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PublicIps = append(v.PublicIps, *e)
 				}
@@ -3681,14 +3681,14 @@ func (v *DescribeAddressesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "AllocationId":
 			v.AllocationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AllocationIds = append(v.AllocationIds, *e)
 				}
@@ -3706,14 +3706,14 @@ func (v *DescribeAvailabilityZonesRequest) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "ZoneName":
 			v.ZoneNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ZoneNames = append(v.ZoneNames, *e)
 				}
 			}
 		case "ZoneId":
 			v.ZoneIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ZoneIds = append(v.ZoneIds, *e)
 				}
@@ -3724,7 +3724,7 @@ func (v *DescribeAvailabilityZonesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3742,7 +3742,7 @@ func (v *DescribeCapacityReservationsRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "CapacityReservationId":
 			v.CapacityReservationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.CapacityReservationIds = append(v.CapacityReservationIds, *e)
 				}
@@ -3754,7 +3754,7 @@ func (v *DescribeCapacityReservationsRequest) DecodeQuery(d *query.Decoder, n *q
 			d.InRange(k, v.MaxResults, 1, 1000)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3780,7 +3780,7 @@ func (v *DescribeClientVpnAuthorizationRulesRequest) DecodeQuery(d *query.Decode
 			v.NextToken = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3804,7 +3804,7 @@ func (v *DescribeClientVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.ClientVpnEndpointId = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3830,7 +3830,7 @@ func (v *DescribeClientVpnEndpointsRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "ClientVpnEndpointId":
 			v.ClientVpnEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ClientVpnEndpointIds = append(v.ClientVpnEndpointIds, *e)
 				}
@@ -3842,7 +3842,7 @@ func (v *DescribeClientVpnEndpointsRequest) DecodeQuery(d *query.Decoder, n *que
 			v.NextToken = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3864,7 +3864,7 @@ func (v *DescribeClientVpnRoutesRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.ClientVpnEndpointId = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3892,7 +3892,7 @@ func (v *DescribeClientVpnTargetNetworksRequest) DecodeQuery(d *query.Decoder, n
 			v.ClientVpnEndpointId = d.String(k)
 		case "AssociationIds":
 			v.AssociationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AssociationIds = append(v.AssociationIds, *e)
 				}
@@ -3904,7 +3904,7 @@ func (v *DescribeClientVpnTargetNetworksRequest) DecodeQuery(d *query.Decoder, n
 			v.NextToken = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3925,14 +3925,14 @@ func (v *DescribeCustomerGatewaysRequest) DecodeQuery(d *query.Decoder, n *query
 		switch k.Name {
 		case "CustomerGatewayId":
 			v.CustomerGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.CustomerGatewayIds = append(v.CustomerGatewayIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3952,7 +3952,7 @@ func (v *DescribeDhcpOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "DhcpOptionsId":
 			v.DhcpOptionsIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.DhcpOptionsIds = append(v.DhcpOptionsIds, *e)
 				}
@@ -3966,7 +3966,7 @@ func (v *DescribeDhcpOptionsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -3986,7 +3986,7 @@ func (v *DescribeEgressOnlyInternetGatewaysRequest) DecodeQuery(d *query.Decoder
 			v.DryRun = d.Bool(k)
 		case "EgressOnlyInternetGatewayId":
 			v.EgressOnlyInternetGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.EgressOnlyInternetGatewayIds = append(v.EgressOnlyInternetGatewayIds, *e)
 				}
@@ -3998,7 +3998,7 @@ func (v *DescribeEgressOnlyInternetGatewaysRequest) DecodeQuery(d *query.Decoder
 			v.NextToken = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4018,14 +4018,14 @@ func (v *DescribeExportImageTasksRequest) DecodeQuery(d *query.Decoder, n *query
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ExportImageTaskId":
 			v.ExportImageTaskIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExportImageTaskIds = append(v.ExportImageTaskIds, *e)
 				}
@@ -4048,14 +4048,14 @@ func (v *DescribeFastLaunchImagesRequest) DecodeQuery(d *query.Decoder, n *query
 		switch k.Name {
 		case "ImageId":
 			v.ImageIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImageIds = append(v.ImageIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4080,7 +4080,7 @@ func (v *DescribeFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4113,7 +4113,7 @@ func (v *DescribeFleetInstancesRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.FleetId = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4138,14 +4138,14 @@ func (v *DescribeFleetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NextToken = d.String(k)
 		case "FleetId":
 			v.FleetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.FleetIds = append(v.FleetIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4165,14 +4165,14 @@ func (v *DescribeFlowLogsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filter = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filter = append(v.Filter, e)
 			}
 		case "FlowLogId":
 			v.FlowLogIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.FlowLogIds = append(v.FlowLogIds, *e)
 				}
@@ -4194,7 +4194,7 @@ func (v *DescribeHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "HostId":
 			v.HostIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.HostIds = append(v.HostIds, *e)
 				}
@@ -4205,7 +4205,7 @@ func (v *DescribeHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.MaxResults = d.Int(k, 32)
 		case "Filter":
 			v.Filter = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filter = append(v.Filter, e)
@@ -4223,14 +4223,14 @@ func (v *DescribeIamInstanceProfileAssociationsRequest) DecodeQuery(d *query.Dec
 		switch k.Name {
 		case "AssociationId":
 			v.AssociationIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AssociationIds = append(v.AssociationIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4272,21 +4272,21 @@ func (v *DescribeImagesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ExecutableBy":
 			v.ExecutableUsers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExecutableUsers = append(v.ExecutableUsers, *e)
 				}
 			}
 		case "ImageId":
 			v.ImageIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImageIds = append(v.ImageIds, *e)
 				}
 			}
 		case "Owner":
 			v.Owners = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Owners = append(v.Owners, *e)
 				}
@@ -4303,7 +4303,7 @@ func (v *DescribeImagesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4323,14 +4323,14 @@ func (v *DescribeImportImageTasksRequest) DecodeQuery(d *query.Decoder, n *query
 			v.DryRun = d.Bool(k)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ImportTaskId":
 			v.ImportTaskIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImportTaskIds = append(v.ImportTaskIds, *e)
 				}
@@ -4354,14 +4354,14 @@ func (v *DescribeImportSnapshotTasksRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.DryRun = d.Bool(k)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ImportTaskId":
 			v.ImportTaskIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImportTaskIds = append(v.ImportTaskIds, *e)
 				}
@@ -4409,14 +4409,14 @@ func (v *DescribeInstanceConnectEndpointsRequest) DecodeQuery(d *query.Decoder, 
 			v.NextToken = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "InstanceConnectEndpointId":
 			v.InstanceConnectEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceConnectEndpointIds = append(v.InstanceConnectEndpointIds, *e)
 				}
@@ -4436,14 +4436,14 @@ func (v *DescribeInstanceCreditSpecificationsRequest) DecodeQuery(d *query.Decod
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -4466,7 +4466,7 @@ func (v *DescribeInstanceStatusRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -4481,7 +4481,7 @@ func (v *DescribeInstanceStatusRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4508,21 +4508,21 @@ func (v *DescribeInstanceTopologyRequest) DecodeQuery(d *query.Decoder, n *query
 			d.InRange(k, v.MaxResults, 1, 100)
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
 			}
 		case "GroupName":
 			v.GroupNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupNames = append(v.GroupNames, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4544,7 +4544,7 @@ func (v *DescribeInstanceTypeOfferingsRequest) DecodeQuery(d *query.Decoder, n *
 			v.LocationType = d.Enum(k, valuesLocationType)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4569,7 +4569,7 @@ func (v *DescribeInstanceTypesRequest) DecodeQuery(d *query.Decoder, n *query.No
 			v.DryRun = d.Bool(k)
 		case "InstanceType":
 			v.InstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceTypes = append(v.InstanceTypes, *e)
 				}
@@ -4577,7 +4577,7 @@ func (v *DescribeInstanceTypesRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.Count(k, len(v.InstanceTypes), 0, 100)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4602,7 +4602,7 @@ func (v *DescribeInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -4613,7 +4613,7 @@ func (v *DescribeInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4642,14 +4642,14 @@ func (v *DescribeInternetGatewaysRequest) DecodeQuery(d *query.Decoder, n *query
 			v.DryRun = d.Bool(k)
 		case "InternetGatewayId":
 			v.InternetGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InternetGatewayIds = append(v.InternetGatewayIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4667,7 +4667,7 @@ func (v *DescribeIpv6PoolsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "PoolId":
 			v.PoolIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PoolIds = append(v.PoolIds, *e)
 				}
@@ -4681,7 +4681,7 @@ func (v *DescribeIpv6PoolsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4699,14 +4699,14 @@ func (v *DescribeKeyPairsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "KeyName":
 			v.KeyNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.KeyNames = append(v.KeyNames, *e)
 				}
 			}
 		case "KeyPairId":
 			v.KeyPairIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.KeyPairIds = append(v.KeyPairIds, *e)
 				}
@@ -4717,7 +4717,7 @@ func (v *DescribeKeyPairsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4742,7 +4742,7 @@ func (v *DescribeLaunchTemplateVersionsRequest) DecodeQuery(d *query.Decoder, n 
 			d.Length(k, v.LaunchTemplateName, 3, 128)
 		case "LaunchTemplateVersion":
 			v.Versions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Versions = append(v.Versions, *e)
 				}
@@ -4757,7 +4757,7 @@ func (v *DescribeLaunchTemplateVersionsRequest) DecodeQuery(d *query.Decoder, n 
 			v.MaxResults = d.Int(k, 32)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4781,21 +4781,21 @@ func (v *DescribeLaunchTemplatesRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.DryRun = d.Bool(k)
 		case "LaunchTemplateId":
 			v.LaunchTemplateIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.LaunchTemplateIds = append(v.LaunchTemplateIds, *e)
 				}
 			}
 		case "LaunchTemplateName":
 			v.LaunchTemplateNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.LaunchTemplateNames = append(v.LaunchTemplateNames, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4820,14 +4820,14 @@ func (v *DescribeLocalGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "LocalGatewayId":
 			v.LocalGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.LocalGatewayIds = append(v.LocalGatewayIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4852,7 +4852,7 @@ func (v *DescribeLockedSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4864,7 +4864,7 @@ func (v *DescribeLockedSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.NextToken = d.String(k)
 		case "SnapshotId":
 			v.SnapshotIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SnapshotIds = append(v.SnapshotIds, *e)
 				}
@@ -4886,7 +4886,7 @@ func (v *DescribeManagedPrefixListsRequest) DecodeQuery(d *query.Decoder, n *que
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4898,7 +4898,7 @@ func (v *DescribeManagedPrefixListsRequest) DecodeQuery(d *query.Decoder, n *que
 			v.NextToken = d.String(k)
 		case "PrefixListId":
 			v.PrefixListIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PrefixListIds = append(v.PrefixListIds, *e)
 				}
@@ -4918,7 +4918,7 @@ func (v *DescribeNatGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filter = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filter = append(v.Filter, e)
@@ -4928,7 +4928,7 @@ func (v *DescribeNatGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			d.InRange(k, v.MaxResults, 5, 1000)
 		case "NatGatewayId":
 			v.NatGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NatGatewayIds = append(v.NatGatewayIds, *e)
 				}
@@ -4955,14 +4955,14 @@ func (v *DescribeNetworkAclsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "NetworkAclId":
 			v.NetworkAclIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NetworkAclIds = append(v.NetworkAclIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -4980,7 +4980,7 @@ func (v *DescribeNetworkInsightsAnalysesRequest) DecodeQuery(d *query.Decoder, n
 		switch k.Name {
 		case "NetworkInsightsAnalysisId":
 			v.NetworkInsightsAnalysisIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NetworkInsightsAnalysisIds = append(v.NetworkInsightsAnalysisIds, *e)
 				}
@@ -4993,7 +4993,7 @@ func (v *DescribeNetworkInsightsAnalysesRequest) DecodeQuery(d *query.Decoder, n
 			v.AnalysisEndTime = d.Time(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5018,14 +5018,14 @@ func (v *DescribeNetworkInsightsPathsRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "NetworkInsightsPathId":
 			v.NetworkInsightsPathIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NetworkInsightsPathIds = append(v.NetworkInsightsPathIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5077,14 +5077,14 @@ func (v *DescribeNetworkInterfacesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "NetworkInterfaceId":
 			v.NetworkInterfaceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.NetworkInterfaceIds = append(v.NetworkInterfaceIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5102,7 +5102,7 @@ func (v *DescribePlacementGroupsRequest) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "GroupId":
 			v.GroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupIds = append(v.GroupIds, *e)
 				}
@@ -5111,14 +5111,14 @@ func (v *DescribePlacementGroupsRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.DryRun = d.Bool(k)
 		case "GroupName":
 			v.GroupNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupNames = append(v.GroupNames, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5138,7 +5138,7 @@ func (v *DescribePrefixListsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5149,7 +5149,7 @@ func (v *DescribePrefixListsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.NextToken = d.String(k)
 		case "PrefixListId":
 			v.PrefixListIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PrefixListIds = append(v.PrefixListIds, *e)
 				}
@@ -5167,7 +5167,7 @@ func (v *DescribeRegionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "RegionName":
 			v.RegionNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RegionNames = append(v.RegionNames, *e)
 				}
@@ -5178,7 +5178,7 @@ func (v *DescribeRegionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5196,14 +5196,14 @@ func (v *DescribeReplaceRootVolumeTasksRequest) DecodeQuery(d *query.Decoder, n 
 		switch k.Name {
 		case "ReplaceRootVolumeTaskId":
 			v.ReplaceRootVolumeTaskIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ReplaceRootVolumeTaskIds = append(v.ReplaceRootVolumeTaskIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5244,7 +5244,7 @@ func (v *DescribeReservedInstancesOfferingsRequest) DecodeQuery(d *query.Decoder
 			v.ProductDescription = d.Enum(k, valuesRIProductDescription)
 		case "ReservedInstancesOfferingId":
 			v.ReservedInstancesOfferingIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ReservedInstancesOfferingIds = append(v.ReservedInstancesOfferingIds, *e)
 				}
@@ -5255,7 +5255,7 @@ func (v *DescribeReservedInstancesOfferingsRequest) DecodeQuery(d *query.Decoder
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5283,7 +5283,7 @@ func (v *DescribeReservedInstancesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.OfferingClass = d.Enum(k, valuesOfferingClassType)
 		case "ReservedInstancesId":
 			v.ReservedInstancesIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ReservedInstancesIds = append(v.ReservedInstancesIds, *e)
 				}
@@ -5292,7 +5292,7 @@ func (v *DescribeReservedInstancesRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5319,14 +5319,14 @@ func (v *DescribeRouteTablesRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DryRun = d.Bool(k)
 		case "RouteTableId":
 			v.RouteTableIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RouteTableIds = append(v.RouteTableIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5346,7 +5346,7 @@ func (v *DescribeSecurityGroupReferencesRequest) DecodeQuery(d *query.Decoder, n
 			v.DryRun = d.Bool(k)
 		case "GroupId":
 			v.GroupId = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupId = append(v.GroupId, *e)
 				}
@@ -5365,14 +5365,14 @@ func (v *DescribeSecurityGroupRulesRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "SecurityGroupRuleId":
 			v.SecurityGroupRuleIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupRuleIds = append(v.SecurityGroupRuleIds, *e)
 				}
@@ -5397,14 +5397,14 @@ func (v *DescribeSecurityGroupsRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "GroupId":
 			v.GroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupIds = append(v.GroupIds, *e)
 				}
 			}
 		case "GroupName":
 			v.GroupNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupNames = append(v.GroupNames, *e)
 				}
@@ -5418,7 +5418,7 @@ func (v *DescribeSecurityGroupsRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5455,7 +5455,7 @@ func (v *DescribeSnapshotTierStatusRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5483,21 +5483,21 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.NextToken = d.String(k)
 		case "Owner":
 			v.OwnerIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.OwnerIds = append(v.OwnerIds, *e)
 				}
 			}
 		case "RestorableBy":
 			v.RestorableByUserIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RestorableByUserIds = append(v.RestorableByUserIds, *e)
 				}
 			}
 		case "SnapshotId":
 			v.SnapshotIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SnapshotIds = append(v.SnapshotIds, *e)
 				}
@@ -5506,7 +5506,7 @@ func (v *DescribeSnapshotsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5547,7 +5547,7 @@ func (v *DescribeSpotFleetRequestsRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.DryRun = d.Bool(k)
 		case "SpotFleetRequestId":
 			v.SpotFleetRequestIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SpotFleetRequestIds = append(v.SpotFleetRequestIds, *e)
 				}
@@ -5575,14 +5575,14 @@ func (v *DescribeSpotInstanceRequestsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.DryRun = d.Bool(k)
 		case "SpotInstanceRequestId":
 			v.SpotInstanceRequestIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SpotInstanceRequestIds = append(v.SpotInstanceRequestIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5608,21 +5608,21 @@ func (v *DescribeSpotPriceHistoryRequest) DecodeQuery(d *query.Decoder, n *query
 			v.EndTime = d.Time(k)
 		case "InstanceType":
 			v.InstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceTypes = append(v.InstanceTypes, *e)
 				}
 			}
 		case "ProductDescription":
 			v.ProductDescriptions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ProductDescriptions = append(v.ProductDescriptions, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5668,14 +5668,14 @@ func (v *DescribeSubnetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "SubnetId":
 			v.SubnetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SubnetIds = append(v.SubnetIds, *e)
 				}
@@ -5702,7 +5702,7 @@ func (v *DescribeTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5724,7 +5724,7 @@ func (v *DescribeTrafficMirrorFilterRulesRequest) DecodeQuery(d *query.Decoder, 
 		switch k.Name {
 		case "TrafficMirrorFilterRuleId":
 			v.TrafficMirrorFilterRuleIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TrafficMirrorFilterRuleIds = append(v.TrafficMirrorFilterRuleIds, *e)
 				}
@@ -5735,7 +5735,7 @@ func (v *DescribeTrafficMirrorFilterRulesRequest) DecodeQuery(d *query.Decoder, 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5758,7 +5758,7 @@ func (v *DescribeTrafficMirrorFiltersRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "TrafficMirrorFilterId":
 			v.TrafficMirrorFilterIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TrafficMirrorFilterIds = append(v.TrafficMirrorFilterIds, *e)
 				}
@@ -5767,7 +5767,7 @@ func (v *DescribeTrafficMirrorFiltersRequest) DecodeQuery(d *query.Decoder, n *q
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5790,7 +5790,7 @@ func (v *DescribeTrafficMirrorSessionsRequest) DecodeQuery(d *query.Decoder, n *
 		switch k.Name {
 		case "TrafficMirrorSessionId":
 			v.TrafficMirrorSessionIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TrafficMirrorSessionIds = append(v.TrafficMirrorSessionIds, *e)
 				}
@@ -5799,7 +5799,7 @@ func (v *DescribeTrafficMirrorSessionsRequest) DecodeQuery(d *query.Decoder, n *
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5822,7 +5822,7 @@ func (v *DescribeTrafficMirrorTargetsRequest) DecodeQuery(d *query.Decoder, n *q
 		switch k.Name {
 		case "TrafficMirrorTargetId":
 			v.TrafficMirrorTargetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TrafficMirrorTargetIds = append(v.TrafficMirrorTargetIds, *e)
 				}
@@ -5831,7 +5831,7 @@ func (v *DescribeTrafficMirrorTargetsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5877,7 +5877,7 @@ func (v *DescribeVolumeStatusRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.NextToken = d.String(k)
 		case "VolumeId":
 			v.VolumeIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
@@ -5888,7 +5888,7 @@ func (v *DescribeVolumeStatusRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5908,14 +5908,14 @@ func (v *DescribeVolumesModificationsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.DryRun = d.Bool(k)
 		case "VolumeId":
 			v.VolumeIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5939,7 +5939,7 @@ func (v *DescribeVolumesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "VolumeId":
 			v.VolumeIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
@@ -5950,7 +5950,7 @@ func (v *DescribeVolumesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -5993,14 +5993,14 @@ func (v *DescribeVpcBlockPublicAccessExclusionsRequest) DecodeQuery(d *query.Dec
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ExclusionId":
 			v.ExclusionIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExclusionIds = append(v.ExclusionIds, *e)
 				}
@@ -6038,7 +6038,7 @@ func (v *DescribeVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n 
 			v.DryRun = d.Bool(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6062,14 +6062,14 @@ func (v *DescribeVpcEndpointServiceConfigurationsRequest) DecodeQuery(d *query.D
 			v.DryRun = d.Bool(k)
 		case "ServiceId":
 			v.ServiceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ServiceIds = append(v.ServiceIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6095,7 +6095,7 @@ func (v *DescribeVpcEndpointServicePermissionsRequest) DecodeQuery(d *query.Deco
 			v.ServiceId = d.String(k)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6120,14 +6120,14 @@ func (v *DescribeVpcEndpointServicesRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.DryRun = d.Bool(k)
 		case "ServiceName":
 			v.ServiceNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ServiceNames = append(v.ServiceNames, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6138,7 +6138,7 @@ func (v *DescribeVpcEndpointServicesRequest) DecodeQuery(d *query.Decoder, n *qu
 			v.NextToken = d.String(k)
 		case "ServiceRegion":
 			v.ServiceRegions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ServiceRegions = append(v.ServiceRegions, *e)
 				}
@@ -6158,14 +6158,14 @@ func (v *DescribeVpcEndpointsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.DryRun = d.Bool(k)
 		case "VpcEndpointId":
 			v.VpcEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6194,14 +6194,14 @@ func (v *DescribeVpcPeeringConnectionsRequest) DecodeQuery(d *query.Decoder, n *
 			v.DryRun = d.Bool(k)
 		case "VpcPeeringConnectionId":
 			v.VpcPeeringConnectionIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcPeeringConnectionIds = append(v.VpcPeeringConnectionIds, *e)
 				}
 			}
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -6219,14 +6219,14 @@ func (v *DescribeVpcsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "VpcId":
 			v.VpcIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcIds = append(v.VpcIds, *e)
 				}
@@ -6251,14 +6251,14 @@ func (v *DescribeVpnConnectionsRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "VpnConnectionId":
 			v.VpnConnectionIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpnConnectionIds = append(v.VpnConnectionIds, *e)
 				}
@@ -6278,14 +6278,14 @@ func (v *DescribeVpnGatewaysRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "VpnGatewayId":
 			v.VpnGatewayIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpnGatewayIds = append(v.VpnGatewayIds, *e)
 				}
@@ -6444,21 +6444,21 @@ func (v *DisableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *qu
 		switch k.Name {
 		case "AvailabilityZone":
 			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
 		case "AvailabilityZoneId":
 			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
 				}
 			}
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SourceSnapshotIds = append(v.SourceSnapshotIds, *e)
 				}
@@ -6685,7 +6685,7 @@ func (v *DnsServersOptionsModifyStructure) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "CustomDnsServers":
 			v.CustomDnsServers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.CustomDnsServers = append(v.CustomDnsServers, *e)
 				}
@@ -6905,21 +6905,21 @@ func (v *EnableFastSnapshotRestoresRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "AvailabilityZone":
 			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
 		case "AvailabilityZoneId":
 			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
 				}
 			}
 		case "SourceSnapshotId":
 			v.SourceSnapshotIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SourceSnapshotIds = append(v.SourceSnapshotIds, *e)
 				}
@@ -7118,7 +7118,7 @@ func (v *ExportImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RoleName = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -7188,7 +7188,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Name = d.String(k)
 		case "Value":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -7290,7 +7290,7 @@ func (v *FleetLaunchTemplateConfigRequest) DecodeQuery(d *query.Decoder, n *quer
 			}
 		case "Overrides":
 			v.Overrides = []*FleetLaunchTemplateOverridesRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(FleetLaunchTemplateOverridesRequest)
 				e.DecodeQuery(d, k)
 				v.Overrides = append(v.Overrides, e)
@@ -7326,7 +7326,7 @@ func (v *FleetLaunchTemplateOverridesRequest) DecodeQuery(d *query.Decoder, n *q
 			v.KeyName = d.String(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*FleetBlockDeviceMappingRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(FleetBlockDeviceMappingRequest)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -7560,7 +7560,7 @@ func (v *GetInstanceTypesFromInstanceRequirementsRequest) DecodeQuery(d *query.D
 			v.DryRun = d.Bool(k)
 		case "ArchitectureType":
 			v.ArchitectureTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesArchitectureType); e != nil {
 					v.ArchitectureTypes = append(v.ArchitectureTypes, *e)
 				}
@@ -7568,7 +7568,7 @@ func (v *GetInstanceTypesFromInstanceRequirementsRequest) DecodeQuery(d *query.D
 			d.Count(k, len(v.ArchitectureTypes), 0, 3)
 		case "VirtualizationType":
 			v.VirtualizationTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesVirtualizationType); e != nil {
 					v.VirtualizationTypes = append(v.VirtualizationTypes, *e)
 				}
@@ -7699,7 +7699,7 @@ func (v *GetSecurityGroupsForVpcRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.InRange(k, v.MaxResults, 5, 1000)
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -7746,7 +7746,7 @@ func (v *GetSubnetCidrReservationsRequest) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "Filter":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -7832,7 +7832,7 @@ func (v *ImageCriterionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ImageProvider":
 			v.ImageProviders = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImageProviders = append(v.ImageProviders, *e)
 				}
@@ -7841,7 +7841,7 @@ func (v *ImageCriterionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Refuse(k)
 		case "ImageName":
 			v.ImageNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImageNames = append(v.ImageNames, *e)
 				}
@@ -7936,7 +7936,7 @@ func (v *ImportImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Description = d.Text(k)
 		case "DiskContainer":
 			v.DiskContainers = []*ImageDiskContainer{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ImageDiskContainer)
 				e.DecodeQuery(d, k)
 				v.DiskContainers = append(v.DiskContainers, e)
@@ -7957,14 +7957,14 @@ func (v *ImportImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RoleName = d.String(k)
 		case "LicenseSpecifications":
 			v.LicenseSpecifications = []*ImportImageLicenseConfigurationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ImportImageLicenseConfigurationRequest)
 				e.DecodeQuery(d, k)
 				v.LicenseSpecifications = append(v.LicenseSpecifications, e)
 			}
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -7986,7 +7986,7 @@ func (v *ImportKeyPairRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -8032,7 +8032,7 @@ func (v *ImportSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RoleName = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -8174,7 +8174,7 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			v.DeviceIndex = d.Int(k, 32)
 		case "SecurityGroupId":
 			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Groups = append(v.Groups, *e)
 				}
@@ -8183,7 +8183,7 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			v.Ipv6AddressCount = d.Int(k, 32)
 		case "Ipv6Addresses":
 			v.Ipv6Addresses = []*InstanceIpv6Address{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceIpv6Address)
 				e.DecodeQuery(d, k)
 				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
@@ -8194,7 +8194,7 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			v.PrivateIpAddress = d.String(k)
 		case "PrivateIpAddresses":
 			v.PrivateIpAddresses = []*PrivateIpAddressSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PrivateIpAddressSpecification)
 				e.DecodeQuery(d, k)
 				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
@@ -8211,7 +8211,7 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			v.NetworkCardIndex = d.Int(k, 32)
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []*Ipv4PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv4PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv4Prefixes = append(v.Ipv4Prefixes, e)
@@ -8220,7 +8220,7 @@ func (v *InstanceNetworkInterfaceSpecification) DecodeQuery(d *query.Decoder, n 
 			v.Ipv4PrefixCount = d.Int(k, 32)
 		case "Ipv6Prefix":
 			v.Ipv6Prefixes = []*Ipv6PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv6PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv6Prefixes = append(v.Ipv6Prefixes, e)
@@ -8260,7 +8260,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "CpuManufacturerSet":
 			v.CpuManufacturers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesCpuManufacturer); e != nil {
 					v.CpuManufacturers = append(v.CpuManufacturers, *e)
 				}
@@ -8271,7 +8271,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "ExcludedInstanceTypeSet":
 			v.ExcludedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExcludedInstanceTypes = append(v.ExcludedInstanceTypes, *e)
 				}
@@ -8279,7 +8279,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ExcludedInstanceTypes), 0, 400)
 		case "InstanceGenerationSet":
 			v.InstanceGenerations = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesInstanceGeneration); e != nil {
 					v.InstanceGenerations = append(v.InstanceGenerations, *e)
 				}
@@ -8302,7 +8302,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LocalStorage = d.Enum(k, valuesLocalStorage)
 		case "LocalStorageTypeSet":
 			v.LocalStorageTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesLocalStorageType); e != nil {
 					v.LocalStorageTypes = append(v.LocalStorageTypes, *e)
 				}
@@ -8317,7 +8317,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AcceleratorTypeSet":
 			v.AcceleratorTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorType); e != nil {
 					v.AcceleratorTypes = append(v.AcceleratorTypes, *e)
 				}
@@ -8328,14 +8328,14 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AcceleratorManufacturerSet":
 			v.AcceleratorManufacturers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorManufacturer); e != nil {
 					v.AcceleratorManufacturers = append(v.AcceleratorManufacturers, *e)
 				}
 			}
 		case "AcceleratorNameSet":
 			v.AcceleratorNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorName); e != nil {
 					v.AcceleratorNames = append(v.AcceleratorNames, *e)
 				}
@@ -8350,7 +8350,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AllowedInstanceTypeSet":
 			v.AllowedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AllowedInstanceTypes = append(v.AllowedInstanceTypes, *e)
 				}
@@ -8385,7 +8385,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "CpuManufacturer":
 			v.CpuManufacturers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesCpuManufacturer); e != nil {
 					v.CpuManufacturers = append(v.CpuManufacturers, *e)
 				}
@@ -8396,7 +8396,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "ExcludedInstanceType":
 			v.ExcludedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExcludedInstanceTypes = append(v.ExcludedInstanceTypes, *e)
 				}
@@ -8404,7 +8404,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Count(k, len(v.ExcludedInstanceTypes), 0, 400)
 		case "InstanceGeneration":
 			v.InstanceGenerations = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesInstanceGeneration); e != nil {
 					v.InstanceGenerations = append(v.InstanceGenerations, *e)
 				}
@@ -8427,7 +8427,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.LocalStorage = d.Enum(k, valuesLocalStorage)
 		case "LocalStorageType":
 			v.LocalStorageTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesLocalStorageType); e != nil {
 					v.LocalStorageTypes = append(v.LocalStorageTypes, *e)
 				}
@@ -8442,7 +8442,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "AcceleratorType":
 			v.AcceleratorTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorType); e != nil {
 					v.AcceleratorTypes = append(v.AcceleratorTypes, *e)
 				}
@@ -8453,14 +8453,14 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "AcceleratorManufacturer":
 			v.AcceleratorManufacturers = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorManufacturer); e != nil {
 					v.AcceleratorManufacturers = append(v.AcceleratorManufacturers, *e)
 				}
 			}
 		case "AcceleratorName":
 			v.AcceleratorNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesAcceleratorName); e != nil {
 					v.AcceleratorNames = append(v.AcceleratorNames, *e)
 				}
@@ -8475,7 +8475,7 @@ func (v *InstanceRequirementsRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "AllowedInstanceType":
 			v.AllowedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AllowedInstanceTypes = append(v.AllowedInstanceTypes, *e)
 				}
@@ -8508,7 +8508,7 @@ func (v *InstanceSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ExcludeBootVolume = d.Bool(k)
 		case "ExcludeDataVolumeId":
 			v.ExcludeDataVolumeIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExcludeDataVolumeIds = append(v.ExcludeDataVolumeIds, *e)
 				}
@@ -8533,28 +8533,28 @@ func (v *IpPermission) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ToPort = d.Int(k, 32)
 		case "Groups":
 			v.UserIdGroupPairs = []*UserIdGroupPair{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(UserIdGroupPair)
 				e.DecodeQuery(d, k)
 				v.UserIdGroupPairs = append(v.UserIdGroupPairs, e)
 			}
 		case "IpRanges":
 			v.IpRanges = []*IpRange{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpRange)
 				e.DecodeQuery(d, k)
 				v.IpRanges = append(v.IpRanges, e)
 			}
 		case "Ipv6Ranges":
 			v.Ipv6Ranges = []*Ipv6Range{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv6Range)
 				e.DecodeQuery(d, k)
 				v.Ipv6Ranges = append(v.Ipv6Ranges, e)
 			}
 		case "PrefixListIds":
 			v.PrefixListIds = []*PrefixListId{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PrefixListId)
 				e.DecodeQuery(d, k)
 				v.PrefixListIds = append(v.PrefixListIds, e)
@@ -8647,14 +8647,14 @@ func (v *LaunchPermissionModifications) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "Add":
 			v.Add = []*LaunchPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchPermission)
 				e.DecodeQuery(d, k)
 				v.Add = append(v.Add, e)
 			}
 		case "Remove":
 			v.Remove = []*LaunchPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchPermission)
 				e.DecodeQuery(d, k)
 				v.Remove = append(v.Remove, e)
@@ -8714,7 +8714,7 @@ func (v *LaunchTemplateConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Overrides":
 			v.Overrides = []*LaunchTemplateOverrides{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateOverrides)
 				e.DecodeQuery(d, k)
 				v.Overrides = append(v.Overrides, e)
@@ -8901,7 +8901,7 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			v.DeviceIndex = d.Int(k, 32)
 		case "SecurityGroupId":
 			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Groups = append(v.Groups, *e)
 				}
@@ -8912,7 +8912,7 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			v.Ipv6AddressCount = d.Int(k, 32)
 		case "Ipv6Addresses":
 			v.Ipv6Addresses = []*InstanceIpv6AddressRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceIpv6AddressRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
@@ -8923,7 +8923,7 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			v.PrivateIpAddress = d.String(k)
 		case "PrivateIpAddresses":
 			v.PrivateIpAddresses = []*PrivateIpAddressSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(PrivateIpAddressSpecification)
 				e.DecodeQuery(d, k)
 				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
@@ -8936,7 +8936,7 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			v.NetworkCardIndex = d.Int(k, 32)
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []*Ipv4PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv4PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv4Prefixes = append(v.Ipv4Prefixes, e)
@@ -8945,7 +8945,7 @@ func (v *LaunchTemplateInstanceNetworkInterfaceSpecificationRequest) DecodeQuery
 			v.Ipv4PrefixCount = d.Int(k, 32)
 		case "Ipv6Prefix":
 			v.Ipv6Prefixes = []*Ipv6PrefixSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Ipv6PrefixSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.Ipv6Prefixes = append(v.Ipv6Prefixes, e)
@@ -8981,7 +8981,7 @@ func (v *LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest) DecodeQue
 			v.DeviceIndex = d.Int(k, 32)
 		case "PrivateIpAddress":
 			v.PrivateIpAddresses = []*SecondaryInterfacePrivateIpAddressSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SecondaryInterfacePrivateIpAddressSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.PrivateIpAddresses = append(v.PrivateIpAddresses, e)
@@ -9150,7 +9150,7 @@ func (v *LaunchTemplateTagSpecificationRequest) DecodeQuery(d *query.Decoder, n 
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -9194,7 +9194,7 @@ func (v *ListImagesInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "ImageId":
 			v.ImageIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ImageIds = append(v.ImageIds, *e)
 				}
@@ -9224,7 +9224,7 @@ func (v *ListSnapshotsInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.NextToken = d.String(k)
 		case "SnapshotId":
 			v.SnapshotIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SnapshotIds = append(v.SnapshotIds, *e)
 				}
@@ -9244,7 +9244,7 @@ func (v *ListVolumesInRecycleBinRequest) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "VolumeId":
 			v.VolumeIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VolumeIds = append(v.VolumeIds, *e)
 				}
@@ -9447,7 +9447,7 @@ func (v *ModifyClientVpnEndpointRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.DryRun = d.Bool(k)
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
@@ -9506,7 +9506,7 @@ func (v *ModifyFleetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ExcessCapacityTerminationPolicy = d.Enum(k, valuesFleetExcessCapacityTerminationPolicy)
 		case "LaunchTemplateConfig":
 			v.LaunchTemplateConfigs = []*FleetLaunchTemplateConfigRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(FleetLaunchTemplateConfigRequest)
 				e.DecodeQuery(d, k)
 				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
@@ -9542,7 +9542,7 @@ func (v *ModifyHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.HostMaintenance = d.Enum(k, valuesHostMaintenance)
 		case "HostId":
 			v.HostIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.HostIds = append(v.HostIds, *e)
 				}
@@ -9577,21 +9577,21 @@ func (v *ModifyImageAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.OperationType = d.Enum(k, valuesOperationType)
 		case "ProductCode":
 			v.ProductCodes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ProductCodes = append(v.ProductCodes, *e)
 				}
 			}
 		case "UserGroup":
 			v.UserGroups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.UserGroups = append(v.UserGroups, *e)
 				}
 			}
 		case "UserId":
 			v.UserIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.UserIds = append(v.UserIds, *e)
 				}
@@ -9600,14 +9600,14 @@ func (v *ModifyImageAttributeRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.Value = d.Text(k)
 		case "OrganizationArn":
 			v.OrganizationArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.OrganizationArns = append(v.OrganizationArns, *e)
 				}
 			}
 		case "OrganizationalUnitArn":
 			v.OrganizationalUnitArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.OrganizationalUnitArns = append(v.OrganizationalUnitArns, *e)
 				}
@@ -9650,7 +9650,7 @@ func (v *ModifyInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.Value = d.Text(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*InstanceBlockDeviceMappingSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceBlockDeviceMappingSpecification)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -9681,7 +9681,7 @@ func (v *ModifyInstanceAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "GroupId":
 			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Groups = append(v.Groups, *e)
 				}
@@ -9759,7 +9759,7 @@ func (v *ModifyInstanceCreditSpecificationRequest) DecodeQuery(d *query.Decoder,
 			v.ClientToken = d.String(k)
 		case "InstanceCreditSpecification":
 			v.InstanceCreditSpecifications = []*InstanceCreditSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceCreditSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.InstanceCreditSpecifications = append(v.InstanceCreditSpecifications, e)
@@ -9905,7 +9905,7 @@ func (v *ModifyManagedPrefixListRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.PrefixListName = d.String(k)
 		case "AddEntry":
 			v.AddEntries = []*AddPrefixListEntry{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(AddPrefixListEntry)
 				e.DecodeQuery(d, k)
 				v.AddEntries = append(v.AddEntries, e)
@@ -9913,7 +9913,7 @@ func (v *ModifyManagedPrefixListRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.Count(k, len(v.AddEntries), 0, 100)
 		case "RemoveEntry":
 			v.RemoveEntries = []*RemovePrefixListEntry{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(RemovePrefixListEntry)
 				e.DecodeQuery(d, k)
 				v.RemoveEntries = append(v.RemoveEntries, e)
@@ -9963,7 +9963,7 @@ func (v *ModifyNetworkInterfaceAttributeRequest) DecodeQuery(d *query.Decoder, n
 			}
 		case "SecurityGroupId":
 			v.Groups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Groups = append(v.Groups, *e)
 				}
@@ -10010,7 +10010,7 @@ func (v *ModifySecurityGroupRulesRequest) DecodeQuery(d *query.Decoder, n *query
 			v.GroupId = d.String(k)
 		case "SecurityGroupRule":
 			v.SecurityGroupRules = []*SecurityGroupRuleUpdate{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SecurityGroupRuleUpdate)
 				e.DecodeQuery(d, k)
 				v.SecurityGroupRules = append(v.SecurityGroupRules, e)
@@ -10038,7 +10038,7 @@ func (v *ModifySnapshotAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "UserGroup":
 			v.GroupNames = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.GroupNames = append(v.GroupNames, *e)
 				}
@@ -10049,7 +10049,7 @@ func (v *ModifySnapshotAttributeRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.SnapshotId = d.String(k)
 		case "UserId":
 			v.UserIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.UserIds = append(v.UserIds, *e)
 				}
@@ -10088,7 +10088,7 @@ func (v *ModifySpotFleetRequestRequest) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "LaunchTemplateConfig":
 			v.LaunchTemplateConfigs = []*LaunchTemplateConfig{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateConfig)
 				e.DecodeQuery(d, k)
 				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
@@ -10167,14 +10167,14 @@ func (v *ModifyTrafficMirrorFilterNetworkServicesRequest) DecodeQuery(d *query.D
 			v.TrafficMirrorFilterId = d.String(k)
 		case "AddNetworkService":
 			v.AddNetworkServices = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesTrafficMirrorNetworkService); e != nil {
 					v.AddNetworkServices = append(v.AddNetworkServices, *e)
 				}
 			}
 		case "RemoveNetworkService":
 			v.RemoveNetworkServices = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesTrafficMirrorNetworkService); e != nil {
 					v.RemoveNetworkServices = append(v.RemoveNetworkServices, *e)
 				}
@@ -10219,7 +10219,7 @@ func (v *ModifyTrafficMirrorFilterRuleRequest) DecodeQuery(d *query.Decoder, n *
 			v.Description = d.Text(k)
 		case "RemoveField":
 			v.RemoveFields = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesTrafficMirrorFilterRuleField); e != nil {
 					v.RemoveFields = append(v.RemoveFields, *e)
 				}
@@ -10254,7 +10254,7 @@ func (v *ModifyTrafficMirrorSessionRequest) DecodeQuery(d *query.Decoder, n *que
 			v.Description = d.Text(k)
 		case "RemoveField":
 			v.RemoveFields = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesTrafficMirrorSessionField); e != nil {
 					v.RemoveFields = append(v.RemoveFields, *e)
 				}
@@ -10390,42 +10390,42 @@ func (v *ModifyVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.PolicyDocument = d.String(k)
 		case "AddRouteTableId":
 			v.AddRouteTableIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddRouteTableIds = append(v.AddRouteTableIds, *e)
 				}
 			}
 		case "RemoveRouteTableId":
 			v.RemoveRouteTableIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveRouteTableIds = append(v.RemoveRouteTableIds, *e)
 				}
 			}
 		case "AddSubnetId":
 			v.AddSubnetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddSubnetIds = append(v.AddSubnetIds, *e)
 				}
 			}
 		case "RemoveSubnetId":
 			v.RemoveSubnetIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveSubnetIds = append(v.RemoveSubnetIds, *e)
 				}
 			}
 		case "AddSecurityGroupId":
 			v.AddSecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddSecurityGroupIds = append(v.AddSecurityGroupIds, *e)
 				}
 			}
 		case "RemoveSecurityGroupId":
 			v.RemoveSecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveSecurityGroupIds = append(v.RemoveSecurityGroupIds, *e)
 				}
@@ -10440,7 +10440,7 @@ func (v *ModifyVpcEndpointRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.PrivateDnsEnabled = d.Bool(k)
 		case "SubnetConfiguration":
 			v.SubnetConfigurations = []*SubnetConfiguration{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SubnetConfiguration)
 				e.DecodeQuery(d, k)
 				v.SubnetConfigurations = append(v.SubnetConfigurations, e)
@@ -10469,14 +10469,14 @@ func (v *ModifyVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Deco
 			v.AcceptanceRequired = d.Bool(k)
 		case "AddNetworkLoadBalancerArn":
 			v.AddNetworkLoadBalancerArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddNetworkLoadBalancerArns = append(v.AddNetworkLoadBalancerArns, *e)
 				}
 			}
 		case "RemoveNetworkLoadBalancerArn":
 			v.RemoveNetworkLoadBalancerArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveNetworkLoadBalancerArns = append(v.RemoveNetworkLoadBalancerArns, *e)
 				}
@@ -10487,28 +10487,28 @@ func (v *ModifyVpcEndpointServiceConfigurationRequest) DecodeQuery(d *query.Deco
 			d.Refuse(k)
 		case "AddSupportedIpAddressType":
 			v.AddSupportedIpAddressTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddSupportedIpAddressTypes = append(v.AddSupportedIpAddressTypes, *e)
 				}
 			}
 		case "RemoveSupportedIpAddressType":
 			v.RemoveSupportedIpAddressTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveSupportedIpAddressTypes = append(v.RemoveSupportedIpAddressTypes, *e)
 				}
 			}
 		case "AddSupportedRegion":
 			v.AddSupportedRegions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddSupportedRegions = append(v.AddSupportedRegions, *e)
 				}
 			}
 		case "RemoveSupportedRegion":
 			v.RemoveSupportedRegions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveSupportedRegions = append(v.RemoveSupportedRegions, *e)
 				}
@@ -10531,14 +10531,14 @@ func (v *ModifyVpcEndpointServicePermissionsRequest) DecodeQuery(d *query.Decode
 			v.ServiceId = d.String(k)
 		case "AddAllowedPrincipals":
 			v.AddAllowedPrincipals = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AddAllowedPrincipals = append(v.AddAllowedPrincipals, *e)
 				}
 			}
 		case "RemoveAllowedPrincipals":
 			v.RemoveAllowedPrincipals = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.RemoveAllowedPrincipals = append(v.RemoveAllowedPrincipals, *e)
 				}
@@ -10600,7 +10600,7 @@ func (v *MonitorInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -10702,7 +10702,7 @@ func (v *NewDhcpConfiguration) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Key = d.String(k)
 		case "Value":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -10929,7 +10929,7 @@ func (v *RebootInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -10952,7 +10952,7 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ImageLocation = d.String(k)
 		case "BillingProduct":
 			v.BillingProducts = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.BillingProducts = append(v.BillingProducts, *e)
 				}
@@ -10968,7 +10968,7 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ImdsSupport = d.Enum(k, valuesImdsSupportValues)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -10989,7 +10989,7 @@ func (v *RegisterImageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RootDeviceName = d.String(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -11018,7 +11018,7 @@ func (v *RejectVpcEndpointConnectionsRequest) DecodeQuery(d *query.Decoder, n *q
 			v.ServiceId = d.String(k)
 		case "VpcEndpointId":
 			v.VpcEndpointIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.VpcEndpointIds = append(v.VpcEndpointIds, *e)
 				}
@@ -11073,7 +11073,7 @@ func (v *ReleaseHostsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "HostId":
 			v.HostIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.HostIds = append(v.HostIds, *e)
 				}
@@ -11125,7 +11125,7 @@ func (v *ReplaceImageCriteriaInAllowedImagesSettingsRequest) DecodeQuery(d *quer
 		switch k.Name {
 		case "ImageCriterion":
 			v.ImageCriteria = []*ImageCriterionRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ImageCriterionRequest)
 				e.DecodeQuery(d, k)
 				v.ImageCriteria = append(v.ImageCriteria, e)
@@ -11296,14 +11296,14 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*LaunchTemplateBlockDeviceMappingRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateBlockDeviceMappingRequest)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
 			}
 		case "NetworkInterface":
 			v.NetworkInterfaces = []*LaunchTemplateInstanceNetworkInterfaceSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateInstanceNetworkInterfaceSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
@@ -11332,35 +11332,35 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.UserData = d.String(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*LaunchTemplateTagSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateTagSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
 			}
 		case "ElasticGpuSpecification":
 			v.ElasticGpuSpecifications = []*ElasticGpuSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ElasticGpuSpecification)
 				e.DecodeQuery(d, k)
 				v.ElasticGpuSpecifications = append(v.ElasticGpuSpecifications, e)
 			}
 		case "ElasticInferenceAccelerator":
 			v.ElasticInferenceAccelerators = []*LaunchTemplateElasticInferenceAccelerator{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateElasticInferenceAccelerator)
 				e.DecodeQuery(d, k)
 				v.ElasticInferenceAccelerators = append(v.ElasticInferenceAccelerators, e)
 			}
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
 			}
 		case "SecurityGroup":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -11383,7 +11383,7 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "LicenseSpecification":
 			v.LicenseSpecifications = []*LaunchTemplateLicenseConfigurationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateLicenseConfigurationRequest)
 				e.DecodeQuery(d, k)
 				v.LicenseSpecifications = append(v.LicenseSpecifications, e)
@@ -11422,7 +11422,7 @@ func (v *RequestLaunchTemplateData) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "SecondaryInterface":
 			v.SecondaryInterfaces = []*LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest)
 				e.DecodeQuery(d, k)
 				v.SecondaryInterfaces = append(v.SecondaryInterfaces, e)
@@ -11462,7 +11462,7 @@ func (v *RequestSpotInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -11502,14 +11502,14 @@ func (v *RequestSpotLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
 			}
 		case "SecurityGroup":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -11518,7 +11518,7 @@ func (v *RequestSpotLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.
 			v.AddressingType = d.String(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -11543,7 +11543,7 @@ func (v *RequestSpotLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "NetworkInterface":
 			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceNetworkInterfaceSpecification)
 				e.DecodeQuery(d, k)
 				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
@@ -11787,7 +11787,7 @@ func (v *RevokeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "SecurityGroupRuleId":
 			v.SecurityGroupRuleIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupRuleIds = append(v.SecurityGroupRuleIds, *e)
 				}
@@ -11810,7 +11810,7 @@ func (v *RevokeSecurityGroupEgressRequest) DecodeQuery(d *query.Decoder, n *quer
 			v.CidrIp = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
@@ -11837,7 +11837,7 @@ func (v *RevokeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *que
 			v.GroupName = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
@@ -11852,7 +11852,7 @@ func (v *RevokeSecurityGroupIngressRequest) DecodeQuery(d *query.Decoder, n *que
 			v.ToPort = d.Int(k, 32)
 		case "SecurityGroupRuleId":
 			v.SecurityGroupRuleIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupRuleIds = append(v.SecurityGroupRuleIds, *e)
 				}
@@ -11886,7 +11886,7 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -11899,7 +11899,7 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Ipv6AddressCount = d.Int(k, 32)
 		case "Ipv6Address":
 			v.Ipv6Addresses = []*InstanceIpv6Address{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceIpv6Address)
 				e.DecodeQuery(d, k)
 				v.Ipv6Addresses = append(v.Ipv6Addresses, e)
@@ -11924,14 +11924,14 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RamdiskId = d.String(k)
 		case "SecurityGroupId":
 			v.SecurityGroupIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroupIds = append(v.SecurityGroupIds, *e)
 				}
 			}
 		case "SecurityGroup":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -11942,21 +11942,21 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.UserData = d.String(k)
 		case "ElasticGpuSpecification":
 			v.ElasticGpuSpecification = []*ElasticGpuSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ElasticGpuSpecification)
 				e.DecodeQuery(d, k)
 				v.ElasticGpuSpecification = append(v.ElasticGpuSpecification, e)
 			}
 		case "ElasticInferenceAccelerator":
 			v.ElasticInferenceAccelerators = []*ElasticInferenceAccelerator{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ElasticInferenceAccelerator)
 				e.DecodeQuery(d, k)
 				v.ElasticInferenceAccelerators = append(v.ElasticInferenceAccelerators, e)
 			}
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -11987,7 +11987,7 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "LicenseSpecification":
 			v.LicenseSpecifications = []*LicenseConfigurationRequest{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LicenseConfigurationRequest)
 				e.DecodeQuery(d, k)
 				v.LicenseSpecifications = append(v.LicenseSpecifications, e)
@@ -12032,7 +12032,7 @@ func (v *RunInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.AdditionalInfo = d.String(k)
 		case "NetworkInterface":
 			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceNetworkInterfaceSpecification)
 				e.DecodeQuery(d, k)
 				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
@@ -12182,7 +12182,7 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 			v.AddressingType = d.String(k)
 		case "BlockDeviceMapping":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -12207,7 +12207,7 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 			}
 		case "NetworkInterfaceSet":
 			v.NetworkInterfaces = []*InstanceNetworkInterfaceSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(InstanceNetworkInterfaceSpecification)
 				e.DecodeQuery(d, k)
 				v.NetworkInterfaces = append(v.NetworkInterfaces, e)
@@ -12228,7 +12228,7 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 			v.WeightedCapacity = d.Float(k)
 		case "TagSpecificationSet":
 			v.TagSpecifications = []*SpotFleetTagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SpotFleetTagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -12239,7 +12239,7 @@ func (v *SpotFleetLaunchSpecification) DecodeQuery(d *query.Decoder, n *query.No
 			}
 		case "GroupSet":
 			v.SecurityGroups = []*GroupIdentifier{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(GroupIdentifier)
 				e.DecodeQuery(d, k)
 				v.SecurityGroups = append(v.SecurityGroups, e)
@@ -12288,14 +12288,14 @@ func (v *SpotFleetRequestConfigData) DecodeQuery(d *query.Decoder, n *query.Node
 			v.IamFleetRole = d.String(k)
 		case "LaunchSpecifications":
 			v.LaunchSpecifications = []*SpotFleetLaunchSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SpotFleetLaunchSpecification)
 				e.DecodeQuery(d, k)
 				v.LaunchSpecifications = append(v.LaunchSpecifications, e)
 			}
 		case "LaunchTemplateConfigs":
 			v.LaunchTemplateConfigs = []*LaunchTemplateConfig{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LaunchTemplateConfig)
 				e.DecodeQuery(d, k)
 				v.LaunchTemplateConfigs = append(v.LaunchTemplateConfigs, e)
@@ -12334,7 +12334,7 @@ func (v *SpotFleetRequestConfigData) DecodeQuery(d *query.Decoder, n *query.Node
 			v.TargetCapacityUnitType = d.Enum(k, valuesTargetCapacityUnitType)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -12356,7 +12356,7 @@ func (v *SpotFleetTagSpecification) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -12458,7 +12458,7 @@ func (v *StartInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -12483,14 +12483,14 @@ func (v *StartNetworkInsightsAnalysisRequest) DecodeQuery(d *query.Decoder, n *q
 			v.NetworkInsightsPathId = d.String(k)
 		case "AdditionalAccount":
 			v.AdditionalAccounts = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AdditionalAccounts = append(v.AdditionalAccounts, *e)
 				}
 			}
 		case "FilterInArn":
 			v.FilterInArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.FilterInArns = append(v.FilterInArns, *e)
 				}
@@ -12501,7 +12501,7 @@ func (v *StartNetworkInsightsAnalysisRequest) DecodeQuery(d *query.Decoder, n *q
 			v.DryRun = d.Bool(k)
 		case "TagSpecification":
 			v.TagSpecifications = []*TagSpecification{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TagSpecification)
 				e.DecodeQuery(d, k)
 				v.TagSpecifications = append(v.TagSpecifications, e)
@@ -12523,7 +12523,7 @@ func (v *StopInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -12584,7 +12584,7 @@ func (v *TagSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -12637,7 +12637,7 @@ func (v *TargetGroupsConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TargetGroups":
 			v.TargetGroups = []*TargetGroup{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(TargetGroup)
 				e.DecodeQuery(d, k)
 				v.TargetGroups = append(v.TargetGroups, e)
@@ -12676,7 +12676,7 @@ func (v *TerminateInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -12745,7 +12745,7 @@ func (v *UnassignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "Ipv6Prefix":
 			v.Ipv6Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv6Prefixes = append(v.Ipv6Prefixes, *e)
 				}
@@ -12754,7 +12754,7 @@ func (v *UnassignIpv6AddressesRequest) DecodeQuery(d *query.Decoder, n *query.No
 			v.NetworkInterfaceId = d.String(k)
 		case "Ipv6Addresses":
 			v.Ipv6Addresses = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv6Addresses = append(v.Ipv6Addresses, *e)
 				}
@@ -12773,7 +12773,7 @@ func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "Ipv4Prefix":
 			v.Ipv4Prefixes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Ipv4Prefixes = append(v.Ipv4Prefixes, *e)
 				}
@@ -12782,7 +12782,7 @@ func (v *UnassignPrivateIpAddressesRequest) DecodeQuery(d *query.Decoder, n *que
 			v.NetworkInterfaceId = d.String(k)
 		case "PrivateIpAddress":
 			v.PrivateIpAddresses = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PrivateIpAddresses = append(v.PrivateIpAddresses, *e)
 				}
@@ -12817,7 +12817,7 @@ func (v *UnmonitorInstancesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "InstanceId":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -12844,14 +12844,14 @@ func (v *UpdateSecurityGroupRuleDescriptionsEgressRequest) DecodeQuery(d *query.
 			v.GroupName = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
 			}
 		case "SecurityGroupRuleDescription":
 			v.SecurityGroupRuleDescriptions = []*SecurityGroupRuleDescription{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SecurityGroupRuleDescription)
 				e.DecodeQuery(d, k)
 				v.SecurityGroupRuleDescriptions = append(v.SecurityGroupRuleDescriptions, e)
@@ -12875,14 +12875,14 @@ func (v *UpdateSecurityGroupRuleDescriptionsIngressRequest) DecodeQuery(d *query
 			v.GroupName = d.String(k)
 		case "IpPermissions":
 			v.IpPermissions = []*IpPermission{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(IpPermission)
 				e.DecodeQuery(d, k)
 				v.IpPermissions = append(v.IpPermissions, e)
 			}
 		case "SecurityGroupRuleDescription":
 			v.SecurityGroupRuleDescriptions = []*SecurityGroupRuleDescription{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SecurityGroupRuleDescription)
 				e.DecodeQuery(d, k)
 				v.SecurityGroupRuleDescriptions = append(v.SecurityGroupRuleDescriptions, e)

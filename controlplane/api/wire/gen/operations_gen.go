@@ -21,6 +21,13 @@ var Service = &protocol.Service{
 		"ModifyAddressAttribute":            "Mica does not serve reverse DNS for public addresses",
 		"ResetAddressAttribute":             "Mica does not serve reverse DNS for public addresses",
 	},
+	Sensitive: map[string][]string{
+		"ModifyInstanceAttribute": {"Value"},
+		"RegisterImage":           {"UefiData"},
+		"ImportImage":             {"Url"},
+		"ImportSnapshot":          {"Url"},
+		"CopySnapshot":            {"PresignedUrl"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
@@ -25,6 +26,9 @@ type Request struct {
 	Payload  string     // the member that the document is, if it is one
 	Root     string     // the root element that the document must have, in REST-XML
 	Stale    bool       // the answer may be older than what others have read
+
+	parsed *query.Node // by Tree
+	err    error
 }
 
 // Read takes a request apart in one of the service's protocols. The parameters are not
@@ -112,8 +116,48 @@ func parseForm(r *http.Request, body []byte) (url.Values, error) {
 	return form, nil
 }
 
-// Tree returns the request's parameters.
+// Size returns about how many bytes the request's parameters have.
+func (r *Request) Size() int {
+	size := len(r.Document)
+	for name, values := range r.Form {
+		for _, value := range values {
+			size += len(name) + len(value) + len("=&")
+		}
+	}
+	return size
+}
+
+// ActionOf returns the action that a request names, without parsing its body. It returns "" if the name is written in an
+// unusual way.
+func (s *Service) ActionOf(p Protocol, r *http.Request, body []byte) string {
+	switch {
+	case p.IsREST():
+		if route, _ := s.route(r); route != nil {
+			return route.Action
+		}
+		return ""
+	case !p.inXML():
+		return s.readDocument(p, r, nil).Action
+	}
+	for _, form := range [][]byte{body, []byte(r.URL.RawQuery)} {
+		for pair := range bytes.SplitSeq(form, []byte("&")) {
+			if name, ok := bytes.CutPrefix(pair, []byte("Action=")); ok {
+				return string(name)
+			}
+		}
+	}
+	return ""
+}
+
+// Tree returns the request's parameters. It parses them once.
 func (r *Request) Tree() (*query.Node, error) {
+	if r.parsed == nil && r.err == nil {
+		r.parsed, r.err = r.parse()
+	}
+	return r.parsed, r.err
+}
+
+func (r *Request) parse() (*query.Node, error) {
 	switch r.Protocol {
 	case JSON10, JSON11:
 		return query.ParseJSON(r.Document)

@@ -53,6 +53,8 @@ type Service struct {
 
 	StoresOnly map[string]string // the actions that only store a value, each with an explanation
 
+	Sensitive map[string][]string // by action, the members that the model marks as sensitive
+
 	Routes []Route // with REST, how each action is called
 
 	Operations []string          // all that AWS has, sorted

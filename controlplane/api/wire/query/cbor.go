@@ -1,10 +1,10 @@
 package query
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
-	"maps"
 	"math"
-	"slices"
 	"strconv"
 	"time"
 
@@ -28,17 +28,112 @@ func ParseCBOR(body []byte) (*Node, error) {
 	if len(body) == 0 {
 		return root, nil
 	}
-	var v any
-	if err := cborMode.Unmarshal(body, &v); err != nil {
+	if err := cborMode.Wellformed(body); err != nil {
 		return nil, malformed(err.Error())
 	}
-	if err := root.fromCBOR(v); err != nil {
+	p := cborParser{rest: body}
+	if err := p.value(root); err != nil {
 		return nil, malformed(err.Error())
 	}
 	if root.Kind != Map {
 		return nil, malformed("it must be a map")
 	}
 	return root, nil
+}
+
+// cborParser reads the lists and maps of a well-formed document itself, and leaves the other values to the library. The
+// library limits the size of each list, but not their sum.
+type cborParser struct {
+	rest []byte
+	seen int
+}
+
+// The major types of CBOR that contain other values, and the byte that ends one of indefinite length.
+const (
+	cborList, cborMap, cborTag = 4, 5, 6
+	cborBreak                  = 0xff
+)
+
+// head returns the major type of the next value, its argument or -1 for an indefinite length, and what follows them.
+func (p *cborParser) head() (major byte, argument int, rest []byte) {
+	major, argument, rest = p.rest[0]>>5, int(p.rest[0]&31), p.rest[1:]
+	switch {
+	case argument == 31:
+		return major, -1, rest
+	case argument < 24:
+		return major, argument, rest
+	}
+	width := 1 << (argument - 24)
+	argument = 0
+	for _, b := range rest[:width] {
+		argument = argument<<8 | int(b)
+	}
+	return major, argument, rest[width:]
+}
+
+// scalar reads a value that contains no others.
+func (p *cborParser) scalar() (v any, err error) {
+	major, _, rest := p.head()
+	if major == cborTag {
+		major = rest[0] >> 5
+	}
+	if major >= cborList && major <= cborTag {
+		return nil, errors.New("a member name or a tagged value is a list or a map")
+	}
+	p.rest, err = cborMode.UnmarshalFirst(p.rest, &v)
+	return v, err
+}
+
+// value reads the next value into n. It leaves n without a value if that is null.
+func (p *cborParser) value(n *Node) error {
+	if p.seen++; p.seen > maxValues {
+		return errTooLarge
+	}
+	major, length, rest := p.head()
+	if major != cborList && major != cborMap {
+		v, err := p.scalar()
+		if n.Kind, n.HasValue = Form, false; err != nil || v == nil {
+			return err
+		}
+		return n.fromCBOR(v)
+	}
+
+	if n.Kind, n.HasValue, p.rest = Map, true, rest; major == cborList {
+		n.Kind = List
+	}
+	for i := 0; i < length || length < 0 && p.rest[0] != cborBreak; i++ {
+		if err := p.member(n); err != nil {
+			return err
+		}
+	}
+	if length < 0 {
+		p.rest = p.rest[1:]
+	}
+	return nil
+}
+
+func (p *cborParser) member(n *Node) error {
+	var name string
+	if n.Kind == List {
+		name = strconv.Itoa(len(n.kids) + 1)
+	} else {
+		v, err := p.scalar()
+		var isText bool
+		if name, isText = v.(string); !isText {
+			return cmp.Or(err, fmt.Errorf("%v is not a valid member name", v))
+		}
+	}
+
+	k := n.child(name)
+	switch err := p.value(k); {
+	case err != nil:
+		return err
+	case k.HasValue:
+		return n.add(k)
+	case n.Kind == List:
+		return errors.New("null in a list")
+	}
+	return nil // it was left out
 }
 
 func (n *Node) fromCBOR(v any) error {
@@ -61,41 +156,8 @@ func (n *Node) fromCBOR(v any) error {
 		}
 	case time.Time:
 		n.Kind, n.Value = Number, strconv.FormatFloat(float64(v.UnixMilli())/1000, 'f', -1, 64)
-	case []any:
-		n.Kind = List
-		for i, item := range v {
-			if err := n.addCBOR(strconv.Itoa(i+1), item); err != nil {
-				return err
-			}
-		}
-	case map[any]any:
-		n.Kind = Map
-		members := make(map[string]any, len(v))
-		for name, value := range v {
-			text, ok := name.(string)
-			if !ok {
-				return fmt.Errorf("%v is not a valid member name", name)
-			}
-			members[text] = value
-		}
-		for _, name := range slices.Sorted(maps.Keys(members)) {
-			if err := n.addCBOR(name, members[name]); err != nil {
-				return err
-			}
-		}
 	default:
-		return fmt.Errorf("a value of %s has the unsupported type %T", n.Path, v)
+		return fmt.Errorf("a value of %s has the unsupported type %T", n.Path(), v)
 	}
 	return nil
-}
-
-func (n *Node) addCBOR(name string, v any) error {
-	if v == nil && n.Kind == Map {
-		return nil // it was left out
-	}
-	k := n.child(name)
-	if err := k.fromCBOR(v); err != nil {
-		return err
-	}
-	return n.add(k)
 }

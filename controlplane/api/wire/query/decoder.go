@@ -24,11 +24,16 @@ type Decodable interface {
 type Decoder struct {
 	err   error
 	found int // values and lists read so far
+
+	sensitive func(name string) bool
 }
 
 // Decode fills v from the tree. Everything in the tree must be claimed by v.
-func Decode(n *Node, v Decodable) error {
-	var d Decoder
+func Decode(n *Node, v Decodable) error { return DecodeSensitive(n, v, nil) }
+
+// DecodeSensitive is like Decode, but its errors do not quote a value at or below a member whose name is sensitive.
+func DecodeSensitive(n *Node, v Decodable, sensitive func(name string) bool) error {
+	d := Decoder{sensitive: sensitive}
 	v.DecodeQuery(&d, n)
 	return d.err
 }
@@ -41,24 +46,27 @@ func (d *Decoder) fail(err error) {
 
 // Unknown reports a part that the structure does not have.
 func (d *Decoder) Unknown(n *Node) {
+	if d.err != nil {
+		return
+	}
 	// The deepest first name is what the client wrote.
 	for n.Kind == Form && !n.HasValue && len(n.kids) > 0 {
 		n = n.kids[0]
 	}
-	d.fail(unknown(n.Path))
+	d.fail(unknown(n.Path()))
 }
 
 // Refuse reports a member that Mica does not implement, unless all of its values are empty or among zeros.
 func (d *Decoder) Refuse(n *Node, zeros ...string) {
 	if !n.hasOnly(zeros) {
-		d.fail(apierr.New("Unsupported", "The parameter %s is not supported. Remove it from the request.", n.Path))
+		d.fail(apierr.New("Unsupported", "The parameter %s is not supported. Remove it from the request.", n.Path()))
 	}
 }
 
 // Default reports a member that Mica does not implement, unless all of its values are empty or among defaults.
 func (d *Decoder) Default(n *Node, defaults ...string) {
 	if !n.hasOnly(defaults) {
-		d.fail(apierr.New("Unsupported", "The parameter %s is supported only with the value %s.", n.Path, strings.Join(defaults, " or ")))
+		d.fail(apierr.New("Unsupported", "The parameter %s is supported only with the value %s.", n.Path(), strings.Join(defaults, " or ")))
 	}
 }
 
@@ -71,8 +79,8 @@ func (d *Decoder) Struct(n *Node) {
 		d.is(n, Map)
 		return
 	}
-	if n.Value != "" && n.Path != "" {
-		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a structure; specify its members.", n.Path))
+	if n.Value != "" && n.parent != nil {
+		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a structure; specify its members.", n.Path()))
 	}
 }
 
@@ -89,18 +97,18 @@ func (d *Decoder) is(n *Node, want Kind) bool {
 	if n.Kind == Form || n.Kind == want {
 		return true
 	}
-	d.fail(apierr.New("SerializationException", "The parameter %s must be %s, not %s.", n.Path, want, n.Kind))
+	d.fail(apierr.New("SerializationException", "The parameter %s must be %s, not %s.", n.Path(), want, n.Kind))
 	return false
 }
 
 // Require reports a required member that was not sent. A structure that was left out
 // lacks nothing.
 func (d *Decoder) Require(given bool, n *Node, name string) {
-	if given || d.err != nil || n.Path != "" && n.blank() {
+	if given || d.err != nil || n.parent != nil && n.blank() {
 		return
 	}
-	if n.Path != "" {
-		name = n.Path + "." + name
+	if n.parent != nil {
+		name = n.Path() + "." + name
 	}
 	d.fail(apierr.New("MissingParameter", "The request must contain the parameter %s", name))
 }
@@ -136,7 +144,16 @@ func (d *Decoder) value(n *Node, kind Kind) (string, bool) {
 }
 
 func (d *Decoder) invalid(n *Node, want string) {
-	d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path, want))
+	if d.err != nil {
+		return
+	}
+	for at := n; at != nil && d.sensitive != nil; at = at.parent {
+		if d.sensitive(at.Name) {
+			d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s is invalid. %s", n.Path(), want))
+			return
+		}
+	}
+	d.fail(apierr.New("InvalidParameterValue", "Value (%s) for parameter %s is invalid. %s", apierr.Clip(n.Value), n.Path(), want))
 }
 
 // String reads a string, nil if it is empty. It must be UTF-8 that XML can carry back.
@@ -166,7 +183,7 @@ func (d *Decoder) checked(n *Node, s string) *string {
 	for i := 0; i < len(s); {
 		r, size := utf8.DecodeRuneInString(s[i:])
 		if r == utf8.RuneError && size == 1 || r < ' ' && r != '\t' && r != '\n' && r != '\r' || r == 0xFFFE || r == 0xFFFF {
-			d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s contains an invalid character at byte offset %d.", n.Path, i))
+			d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s contains an invalid character at byte offset %d.", n.Path(), i))
 			return nil
 		}
 		i += size
@@ -186,7 +203,7 @@ func (d *Decoder) Enum(n *Node, allowed []string, refused ...string) *string {
 		}
 	}
 	if slices.Contains(refused, *s) {
-		d.fail(apierr.New("Unsupported", "The value %s of parameter %s is not supported.", *s, n.Path))
+		d.fail(apierr.New("Unsupported", "The value %s of parameter %s is not supported.", *s, n.Path()))
 		return nil
 	}
 	if n.Name == "Attribute" {
@@ -301,7 +318,7 @@ func (d *Decoder) Bytes(n *Node) []byte {
 func (d *Decoder) bytes(n *Node, s string) []byte {
 	b, err := base64.StdEncoding.DecodeString(s)
 	if err != nil {
-		d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s is not valid base64.", n.Path))
+		d.fail(apierr.New("InvalidParameterValue", "The value of parameter %s is not valid base64.", n.Path()))
 		return nil
 	}
 	return b
@@ -330,13 +347,34 @@ func (d *Decoder) Count(n *Node, have, least, most int) {
 		return
 	}
 	if have < least || have > most {
-		d.fail(apierr.New("InvalidParameterValue", "The parameter %s has %d items. Expecting %d to %d.", n.Path, have, least, most))
+		d.fail(apierr.New("InvalidParameterValue", "The parameter %s has %d items. Expecting %d to %d.", n.Path(), have, least, most))
 	}
 }
 
-// Items returns the items of a list in order. wrap is the name between the list
+// Items yields the items of a list in order. wrap is the name between the list
 // and its numbers in AWS Query ("member"), empty for EC2 Query, whose lists are flat.
-func (d *Decoder) Items(n *Node, wrap string) []*Node {
+func (d *Decoder) Items(n *Node, wrap string) iter.Seq[*Node] {
+	return func(yield func(*Node) bool) {
+		items := d.list(n, wrap)
+		if d.tooMany(n, len(items)) {
+			return
+		}
+		for _, item := range items {
+			if d.err != nil || !yield(item) { // the other items could only cost memory
+				return
+			}
+		}
+	}
+}
+
+func (d *Decoder) tooMany(n *Node, items int) bool {
+	if items > maxItems {
+		d.fail(apierr.New("InvalidParameterValue", "The parameter %s has %d items; the limit is %d.", n.Path(), items, maxItems))
+	}
+	return items > maxItems
+}
+
+func (d *Decoder) list(n *Node, wrap string) []*Node {
 	if n.Kind == Element {
 		return d.elementItems(n, wrap)
 	}
@@ -354,7 +392,7 @@ func (d *Decoder) Items(n *Node, wrap string) []*Node {
 		return nil // AWS Query sends an empty list as "Name="
 	}
 	if n.HasValue {
-		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a list; number its items: %s.%s.1, %s.%s.2.", n.Path, n.Path, wrap, n.Path, wrap))
+		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a list; number its items: %s.%s.1, %s.%s.2.", n.Path(), n.Path(), wrap, n.Path(), wrap))
 		return nil
 	}
 	var inner *Node
@@ -387,11 +425,11 @@ func (d *Decoder) items(n *Node) []*Node {
 // the order: they may have gaps, and begin with 0 or 1.
 func (d *Decoder) numbered(n *Node) []*Node {
 	if n.HasValue {
-		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a list; number its items: %s.1, %s.2.", n.Path, n.Path, n.Path))
+		d.fail(apierr.New("InvalidQueryParameter", "The parameter %s is a list; number its items: %s.1, %s.2.", n.Path(), n.Path(), n.Path()))
 		return nil
 	}
 	if len(n.kids) > MaxListItems {
-		d.fail(apierr.New("InvalidParameterValue", "The parameter %s has %d items; the limit is %d.", n.Path, len(n.kids), MaxListItems))
+		d.fail(apierr.New("InvalidParameterValue", "The parameter %s has %d items; the limit is %d.", n.Path(), len(n.kids), MaxListItems))
 		return nil
 	}
 	for _, k := range n.kids {
@@ -410,18 +448,18 @@ func (d *Decoder) numbered(n *Node) []*Node {
 func (d *Decoder) Entries(n *Node, entry, key, value string) iter.Seq2[string, *Node] {
 	return func(yield func(string, *Node) bool) {
 		if n.Kind != Form {
-			if !d.is(n, Map) {
+			if !d.is(n, Map) || d.tooMany(n, len(n.kids)) {
 				return
 			}
 			for _, k := range n.kids {
-				if !yield(k.Name, k) {
+				if d.err != nil || !yield(k.Name, k) {
 					return
 				}
 			}
 			return
 		}
 		seen := map[string]bool{}
-		for _, item := range d.Items(n, entry) {
+		for item := range d.Items(n, entry) {
 			k, v := item.Kid(key), item.Kid(value)
 			for _, other := range item.kids {
 				if other != k && other != v {
@@ -430,7 +468,7 @@ func (d *Decoder) Entries(n *Node, entry, key, value string) iter.Seq2[string, *
 				}
 			}
 			if k == nil || v == nil {
-				d.fail(apierr.New("MissingParameter", "The request must contain the parameters %s.%s and %s.%s", item.Path, key, item.Path, value))
+				d.fail(apierr.New("MissingParameter", "The request must contain the parameters %s.%s and %s.%s", item.Path(), key, item.Path(), value))
 				return
 			}
 			name := d.Text(k)

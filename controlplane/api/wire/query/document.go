@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/micacloud/mica/internal/apierr"
@@ -39,8 +39,11 @@ func (k Kind) String() string {
 // Limits on documents. A request's length bounds them too.
 const (
 	maxValues  = 100_000
+	maxItems   = 10_000 // of a list or map; the largest that AWS allows are batches of log events
 	maxNesting = 32
 )
+
+var errTooLarge = fmt.Errorf("more than %d values, or more than %d levels of nesting", maxValues, maxNesting)
 
 // ParseJSON builds the tree of a JSON document. A member that is null is one that was left
 // out. No body is an empty document.
@@ -52,16 +55,15 @@ func ParseJSON(body []byte) (*Node, error) {
 	if !utf8.Valid(body) {
 		return nil, malformed("it is not valid UTF-8")
 	}
-	p := jsonParser{d: json.NewDecoder(bytes.NewReader(body))}
-	p.d.UseNumber()
+	if !json.Valid(body) {
+		return nil, malformed(json.Unmarshal(body, new(struct{})).Error()) // it says what is wrong
+	}
+	p := jsonParser{rest: body}
 	if err := p.value(root, 0); err != nil {
 		return nil, malformed(err.Error())
 	}
 	if root.Kind != Map {
 		return nil, malformed("it must be an object")
-	}
-	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
-		return nil, malformed("it has trailing data")
 	}
 	return root, nil
 }
@@ -71,53 +73,83 @@ func malformed(why string) error {
 	return apierr.New("SerializationException", "The request body is malformed: %s.", apierr.Clip(why))
 }
 
+// jsonParser reads valid JSON. json.Decoder would allocate twice as much for each token as its node takes.
 type jsonParser struct {
-	d    *json.Decoder
+	rest []byte
 	seen int
 }
 
-// value reads the next value into n. Its Kind stays Form if it is null.
-func (p *jsonParser) value(n *Node, depth int) error {
-	t, err := p.d.Token()
-	if err != nil {
-		return err
+// peek skips white space and separators, and returns the next byte.
+func (p *jsonParser) peek() byte {
+	for strings.IndexByte(" \t\r\n,:", p.rest[0]) >= 0 {
+		p.rest = p.rest[1:]
 	}
+	return p.rest[0]
+}
+
+// text reads a string.
+func (p *jsonParser) text() (text string, err error) {
+	end, escaped := 1, false
+	for ; p.rest[end] != '"'; end++ {
+		if p.rest[end] == '\\' {
+			end, escaped = end+1, true
+		}
+	}
+	quoted := p.rest[:end+1]
+	if p.rest = p.rest[end+1:]; escaped {
+		var unquoted string
+		err = json.Unmarshal(quoted, &unquoted)
+		return unquoted, err
+	}
+	return string(quoted[1:end]), nil
+}
+
+// value reads the next value into n. Its Kind stays Form if it is null.
+func (p *jsonParser) value(n *Node, depth int) (err error) {
 	if p.seen++; p.seen > maxValues || depth > maxNesting {
-		return fmt.Errorf("more than %d values, or more than %d levels of nesting", maxValues, maxNesting)
+		return errTooLarge
 	}
 	n.HasValue = true
-	switch t := t.(type) {
-	case nil:
-		n.Kind, n.HasValue = Form, false
-	case string:
-		n.Kind, n.Value = Text, t
-	case json.Number:
-		n.Kind, n.Value = Number, t.String()
-	case bool:
-		n.Kind, n.Value = Bool, strconv.FormatBool(t)
-	case json.Delim:
-		n.Kind = Map
-		if t == '[' {
+
+	switch first := p.peek(); first {
+	case '"':
+		n.Kind = Text
+		n.Value, err = p.text()
+		return err
+	case '{', '[':
+		if n.Kind, p.rest = Map, p.rest[1:]; first == '[' {
 			n.Kind = List
 		}
-		for p.d.More() {
+		for p.peek() != '}' && p.peek() != ']' {
 			if err := p.member(n, depth); err != nil {
 				return err
 			}
 		}
-		_, err = p.d.Token() // the end
+		p.rest = p.rest[1:]
+		return nil
 	}
-	return err
+
+	end := bytes.IndexAny(p.rest, " \t\r\n,]}")
+	if end < 0 {
+		end = len(p.rest)
+	}
+	switch n.Value, p.rest = string(p.rest[:end]), p.rest[end:]; n.Value {
+	case "null":
+		n.Kind, n.Value, n.HasValue = Form, "", false
+	case "true", "false":
+		n.Kind = Bool
+	default:
+		n.Kind = Number
+	}
+	return nil
 }
 
-func (p *jsonParser) member(n *Node, depth int) error {
-	name := strconv.Itoa(len(n.kids) + 1)
-	if n.Kind == Map {
-		t, err := p.d.Token()
-		if err != nil {
-			return err
-		}
-		name = t.(string) // or Token had failed
+func (p *jsonParser) member(n *Node, depth int) (err error) {
+	var name string
+	if n.Kind == List {
+		name = strconv.Itoa(len(n.kids) + 1)
+	} else if name, err = p.text(); err != nil {
+		return err
 	}
 	k := n.child(name)
 	if err := p.value(k, depth+1); err != nil {
@@ -153,7 +185,7 @@ func FromParts(root *Node, members url.Values, payload string, body []byte) (*No
 			for i, v := range values { // a list: the name is repeated
 				item := k.child(strconv.Itoa(i + 1))
 				item.Value, item.HasValue = v, true
-				k.kids = append(k.kids, item)
+				k.attach(item)
 			}
 		}
 		if err := root.add(k); err != nil {
@@ -163,24 +195,13 @@ func FromParts(root *Node, members url.Values, payload string, body []byte) (*No
 	return root, nil
 }
 
-func (n *Node) child(name string) *Node {
-	if n.Path == "" {
-		return &Node{Name: name, Path: name}
-	}
-	return &Node{Name: name, Path: n.Path + "." + name}
-}
+func (n *Node) child(name string) *Node { return &Node{Name: name, parent: n} }
 
 // add puts a value into a list or map.
 func (n *Node) add(k *Node) error {
-	if n.Kind != List {
-		if n.index[k.Name] != nil {
-			return fmt.Errorf("%q is specified more than once", apierr.Clip(k.Name))
-		}
-		if n.index == nil {
-			n.index = map[string]*Node{}
-		}
-		n.index[k.Name] = k
+	if n.Kind != List && n.Kid(k.Name) != nil {
+		return fmt.Errorf("%q is specified more than once", apierr.Clip(k.Name))
 	}
-	n.kids = append(n.kids, k)
+	n.attach(k)
 	return nil
 }

@@ -29,12 +29,12 @@ func TestDocuments(t *testing.T) {
 		`{"Name":"n","Value":"v","Tags":[null]}`:              "null in a list",
 		`{"Name":"n","Value":"v","Tags":{"Key":"k"}}`:         "The parameter Tags must be a list, not a structure.",
 		`{"Name":"n","Name":"m","Value":"v"}`:                 `"Name" is specified more than once`,
-		`{"Name":"n","Value":"v"} {}`:                         "trailing data",
+		`{"Name":"n","Value":"v"} {}`:                         "after top-level value",
 		`["Name"]`:                                            "must be an object",
 		`null`:                                                "must be an object",
 		`{"Name":`:                                            "SerializationException",
 		"{\"Name\":\"\xff\"}":                                 "not valid UTF-8",
-		strings.Repeat(`{"Name":`, 1000):                      "levels of nesting",
+		strings.Repeat(`{"Name":`, 1000) + "0" + strings.Repeat("}", 1000): "levels of nesting",
 	} {
 		tree, err := query.ParseJSON([]byte(text))
 		if err == nil {

@@ -23,9 +23,7 @@ const (
 
 // Node is a parameter, or a group of those that share a prefix.
 type Node struct {
-	// Path is the full name as the client sent it, for messages.
-	Path string
-	// Name is the last part of Path.
+	// Name is the last part of the parameter's name.
 	Name string
 	// Value is what the client sent for exactly this name, if HasValue.
 	Value    string
@@ -33,15 +31,54 @@ type Node struct {
 	// Kind is Form except what came in a document, where the client said it.
 	Kind Kind
 
-	kids  []*Node
-	index map[string]*Node
+	parent *Node
+	kids   []*Node
+	index  map[string]*Node // only for more than fewKids
+}
+
+// fewKids is how many parts are searched one by one. A map for each node would cost five times as much as the node.
+const fewKids = 16
+
+// Path returns the full name as the client sent it, for messages. Long parts are clipped.
+func (n *Node) Path() string {
+	switch {
+	case n.parent == nil:
+		return ""
+	case n.parent.parent == nil:
+		return apierr.Clip(n.Name)
+	}
+	return n.parent.Path() + "." + apierr.Clip(n.Name)
 }
 
 // Kids returns the parts below n in the order of their names.
 func (n *Node) Kids() []*Node { return n.kids }
 
 // Kid returns the part of that name, or nil.
-func (n *Node) Kid(name string) *Node { return n.index[name] }
+func (n *Node) Kid(name string) *Node {
+	if n.index != nil {
+		return n.index[name]
+	}
+	for _, k := range n.kids {
+		if k.Name == name {
+			return k
+		}
+	}
+	return nil
+}
+
+// attach makes k the last part of n.
+func (n *Node) attach(k *Node) {
+	k.parent, n.kids = n, append(n.kids, k)
+	switch {
+	case n.index != nil:
+		n.index[k.Name] = k
+	case len(n.kids) > fewKids && n.Kind != List:
+		n.index = make(map[string]*Node, 2*fewKids)
+		for _, k := range n.kids {
+			n.index[k.Name] = k
+		}
+	}
+}
 
 // Parse builds the tree of a request's parameters. Each may be given once.
 func Parse(form url.Values) (*Node, error) {
@@ -78,14 +115,10 @@ func (n *Node) insert(name, value string) error {
 		if part == "" {
 			return unknown(name)
 		}
-		next := at.index[part]
+		next := at.Kid(part)
 		if next == nil {
-			next = &Node{Path: name[:end], Name: part}
-			if at.index == nil {
-				at.index = map[string]*Node{}
-			}
-			at.index[part] = next
-			at.kids = append(at.kids, next)
+			next = &Node{Name: part}
+			at.attach(next)
 		}
 		at = next
 	}

@@ -8,15 +8,20 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
-// maxElementName bounds the paths that the nodes of a document repeat.
-const maxElementName = 64
+// maxElements has room for Route 53's largest batch of changes. An element costs more than a value of JSON.
+const maxElements = 30_000
 
 // ParseXML builds the tree of an XML document whose root element has the given name. No body is an empty document.
 // Sibling elements with the same name become one node of the kind List. Namespaces and attributes are ignored. A document
 // type declaration is refused, so there are no entities besides XML's own five.
 func ParseXML(body []byte, rootName string) (*Node, error) {
+	if err := bounded.CheckXML(body, maxElements); err != nil {
+		return nil, malformed(err.Error())
+	}
 	p := xmlParser{d: xml.NewDecoder(bytes.NewReader(bytes.TrimPrefix(body, []byte("\uFEFF"))))}
 	top := &Node{Kind: Element}
 	if err := p.content(top, 0); err != nil {
@@ -30,14 +35,11 @@ func ParseXML(body []byte, rootName string) (*Node, error) {
 		return nil, malformed(fmt.Sprintf("it must be one element named %q that contains only elements", rootName))
 	}
 	root.Name, root.Kind, root.Value, root.HasValue = "", Map, "", true
-	root.setPaths("")
+	root.parent = nil
 	return root, nil
 }
 
-type xmlParser struct {
-	d    *xml.Decoder
-	seen int
-}
+type xmlParser struct{ d *xml.Decoder }
 
 // content reads the text or the children of the element n, and its end tag.
 func (p *xmlParser) content(n *Node, depth int) error {
@@ -50,8 +52,6 @@ func (p *xmlParser) content(n *Node, depth int) error {
 			return err
 		}
 		switch t := t.(type) {
-		case xml.Directive:
-			return errors.New("document type declarations are not allowed")
 		case xml.CharData:
 			text.Write(t)
 		case xml.StartElement:
@@ -70,32 +70,28 @@ func (p *xmlParser) content(n *Node, depth int) error {
 }
 
 func (p *xmlParser) child(parent *Node, name string, depth int) error {
-	if p.seen++; p.seen > maxValues || depth > MaxDepth || len(name) > maxElementName {
-		return fmt.Errorf("more than %d elements, more than %d levels of nesting, or a name of more than %d bytes", maxValues, MaxDepth, maxElementName)
+	if depth > MaxDepth {
+		return fmt.Errorf("more than %d levels of nesting", MaxDepth)
 	}
 	k := &Node{Name: name, Kind: Element, HasValue: true}
 	if err := p.content(k, depth); err != nil {
 		return err
 	}
-	list := parent.index[name]
+	list := parent.Kid(name)
 	if list == nil {
 		return parent.add(k)
 	}
 	if list.Kind != List {
 		first := *list
 		first.Name = "1"
-		*list = Node{Name: name, Kind: List, HasValue: true, kids: []*Node{&first}}
+		for _, k := range first.kids {
+			k.parent = &first
+		}
+		*list = Node{Name: name, Kind: List, HasValue: true, parent: parent}
+		list.attach(&first)
 	}
 	k.Name = strconv.Itoa(len(list.kids) + 1)
 	return list.add(k)
-}
-
-// setPaths gives n and all nodes below it their paths, which are known only when the lists are.
-func (n *Node) setPaths(path string) {
-	n.Path = path
-	for _, k := range n.kids {
-		k.setPaths(strings.TrimPrefix(path+"."+k.Name, "."))
-	}
 }
 
 func isSpace(s string) bool { return strings.Trim(s, " \t\r\n") == "" }
@@ -107,7 +103,7 @@ func (d *Decoder) elementItems(n *Node, wrap string) []*Node {
 		return []*Node{n}
 	}
 	if !isSpace(n.Value) {
-		d.fail(malformed(fmt.Sprintf("%s must contain elements named %s", n.Path, wrap)))
+		d.fail(malformed(fmt.Sprintf("%s must contain elements named %s", n.Path(), wrap)))
 		return nil
 	}
 	for _, k := range n.kids {
@@ -136,6 +132,5 @@ func ParsePayload(body []byte, member string, isXML bool) (*Node, error) {
 		}
 	}
 	k.Name = member
-	k.setPaths(member)
 	return root, root.add(k)
 }

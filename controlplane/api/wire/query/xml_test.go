@@ -56,8 +56,8 @@ func TestBadXML(t *testing.T) {
 		"<R><AddTags><Tag/><Tag><K/></Tag></AddTags></R>": "AddTags.Tag.2.K is not recognized",
 		`<!DOCTYPE R [<!ENTITY e "x">]><R/>`:              "type declarations",
 		strings.Repeat("<R>", 1000):                       "levels of nesting",
-		"<R>" + strings.Repeat("<a/>", 100_000) + "</R>":  "more than 100000 elements",
-		"<R><" + strings.Repeat("a", 65) + "/></R>":       "a name of more than",
+		"<R>" + strings.Repeat("<a/>", 100_000) + "</R>":  "more than 30000 elements",
+		"<R><" + strings.Repeat("a", 65) + "/></R>":       "is not recognized",
 	} {
 		if err := decodeXML(body, new(route53.ChangeTagsForResourceRequest)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.60s: got %v, want %q", body, err, want)

@@ -11,6 +11,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // Pattern is a compiled event pattern.
@@ -26,6 +28,9 @@ const maxDepth = 32
 
 // Compile reads a pattern. Its errors say what is wrong, and where.
 func Compile(text string) (*Pattern, error) {
+	if err := bounded.CheckJSON(text); err != nil {
+		return nil, fmt.Errorf("invalid JSON: %w", err)
+	}
 	d := json.NewDecoder(strings.NewReader(text))
 	d.UseNumber()
 	var v any
@@ -46,15 +51,31 @@ func Compile(text string) (*Pattern, error) {
 	return &Pattern{root}, nil
 }
 
-// Match reports whether an event, in JSON, is one of the pattern's.
-func (p *Pattern) Match(event []byte) (bool, error) {
-	d := json.NewDecoder(bytes.NewReader(event))
-	d.UseNumber()
-	var v map[string]any
-	if err := d.Decode(&v); err != nil {
-		return false, fmt.Errorf("the event is not a JSON object: %w", err)
+// Event is a decoded event.
+type Event map[string]any
+
+// Decode reads an event, so that many patterns can look at it.
+func Decode(text []byte) (Event, error) {
+	var event Event
+	err := bounded.CheckJSON(text)
+	if err == nil {
+		d := json.NewDecoder(bytes.NewReader(text))
+		d.UseNumber()
+		err = d.Decode(&event)
 	}
-	return p.root(v), nil
+	if err != nil {
+		return nil, fmt.Errorf("the event is not a JSON object: %w", err)
+	}
+	return event, nil
+}
+
+// Matches reports whether an event is one of the pattern's.
+func (p *Pattern) Matches(event Event) bool { return p.root(map[string]any(event)) }
+
+// Match is Decode and Matches.
+func (p *Pattern) Match(text []byte) (bool, error) {
+	event, err := Decode(text)
+	return err == nil && p.Matches(event), err
 }
 
 // object matches when all fields do.

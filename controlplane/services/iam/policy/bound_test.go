@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"github.com/micacloud/mica/internal/bounded/boundedtest"
 )
 
 // largest is a managed policy as large as IAM takes it, all of it one sort of pattern.
@@ -79,5 +81,15 @@ func BenchmarkDecide(b *testing.B) {
 	r := &Request{Principal: amy, Action: "ec2:RunInstances", Resource: instance, Context: contextOf("aws:username=amy")}
 	for b.Loop() {
 		Decide(r, &Policies{Identity: policies})
+	}
+}
+
+func TestVariablesDoNotMultiply(t *testing.T) {
+	p := mustParse(t, Identity, `{"Version":"2012-10-17","Statement":{"Effect":"Allow","Action":"*","Resource":"*",
+		"Condition":{"StringLike":{"aws:UserAgent":"*?`+strings.Repeat("${aws:UserAgent}", 1200)+`*"}}}}`)
+	r := &Request{Principal: amy, Action: "s3:GetObject", Resource: instance, Context: contextOf("aws:UserAgent=" + strings.Repeat("a", 8000))}
+	var d Decision
+	if n := boundedtest.Allocated(func() { d = Decide(r, &Policies{Identity: []Attached{{"p", p}}}) }); n > 1<<20 || d.Effect != ImplicitDeny {
+		t.Errorf("%s, after allocating %d KiB", d, n>>10)
 	}
 }

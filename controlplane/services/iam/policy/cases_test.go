@@ -272,6 +272,8 @@ func TestSorts(t *testing.T) {
 		{"another account's root", Principal{Kind: Root, Account: "222222222222"}, "", "", "", to(`{"AWS":"222222222222"}`), Allowed},
 		{"another account's root, without a word", Principal{Kind: Root, Account: "222222222222"}, "", "", "", "", ImplicitDeny},
 
+		{"a deleted user's ID exempts nobody else", amy, all, "", "", but(account + `,"AIDAGONEGONEGONEGONE1"`), ExplicitDeny},
+
 		{"a service", sns, "", "", "", to(`{"Service":"sns.amazonaws.com"}`), Allowed},
 		{"another service", sns, "", "", "", to(`{"Service":["ec2.amazonaws.com"]}`), ImplicitDeny},
 		{"an account is no service", sns, "", "", "", to(`{"AWS":` + account + `}`), ImplicitDeny},

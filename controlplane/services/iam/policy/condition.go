@@ -52,29 +52,24 @@ func greater(n int) bool { return n > 0 }
 func least(n int) bool   { return n >= 0 }
 
 var (
-	exactText = family{variables: true, match: func(_ operator, v *value, c Context, in string) bool {
-		want, ok := v.text.text(c)
-		return ok && want == in
-	}}
-	foldedText = family{variables: true, match: func(_ operator, v *value, c Context, in string) bool {
-		want, ok := v.text.text(c)
-		return ok && strings.EqualFold(want, in)
-	}}
-	likeText = family{wild: true, variables: true, match: func(_ operator, v *value, c Context, in string) bool {
-		want, ok := v.text.text(c)
-		return ok && like(want, in)
-	}}
-	arns = family{wild: true, variables: true, match: func(_ operator, v *value, c Context, in string) bool {
-		want, ok := v.text.text(c)
-		return ok && likeARN(want, in)
-	}}
-	booleans = family{variables: true, read: nil, match: foldedText.match}
-	numbers  = family{read: readNumber, match: matchNumber, wants: "a number"}
-	times    = family{read: readTime, match: matchTime, wants: "a time, such as 2031-05-04T10:00:00Z, or seconds since 1970"}
-	binary   = family{read: readBinary, match: matchBinary, wants: "base64"}
-	networks = family{read: readNetwork, match: matchNetwork, wants: "an IP address or a CIDR block such as 203.0.113.0/24"}
-	presence = family{read: readBool, wants: "\"true\" or \"false\""}
+	exactText  = family{variables: true, match: matchText(func(want, in string) bool { return want == in })}
+	foldedText = family{variables: true, match: matchText(strings.EqualFold)}
+	likeText   = family{wild: true, variables: true, match: matchText(like)}
+	arns       = family{wild: true, variables: true, match: matchText(likeARN)}
+	booleans   = family{variables: true, read: nil, match: foldedText.match}
+	numbers    = family{read: readNumber, match: matchNumber, wants: "a number"}
+	times      = family{read: readTime, match: matchTime, wants: "a time, such as 2031-05-04T10:00:00Z, or seconds since 1970"}
+	binary     = family{read: readBinary, match: matchBinary, wants: "base64"}
+	networks   = family{read: readNetwork, match: matchNetwork, wants: "an IP address or a CIDR block such as 203.0.113.0/24"}
+	presence   = family{read: readBool, wants: "\"true\" or \"false\""}
 )
+
+func matchText(match func(want, in string) bool) func(operator, *value, Context, string) bool {
+	return func(_ operator, v *value, c Context, in string) bool {
+		matched, _ := v.text.matches(c, in, match)
+		return matched
+	}
+}
 
 var operators = map[string]operator{
 	"StringEquals": {family: exactText}, "StringNotEquals": {family: exactText, negated: true},

@@ -324,9 +324,9 @@ func (s *Statement) matchesResource(e *evaluation) bool {
 	}
 	unsure := false
 	for i := range s.resources {
-		text, ok := s.resources[i].text(e.Context)
-		unsure = unsure || !ok
-		if ok && likeARN(text, e.Resource) {
+		matched, known := s.resources[i].matches(e.Context, e.Resource, likeARN)
+		unsure = unsure || !known
+		if matched {
 			return !s.notResources
 		}
 	}

@@ -91,6 +91,26 @@ func (p *pattern) text(c Context) (s string, ok bool) {
 	return b.String(), true
 }
 
+// matches reports whether the pattern, with its variables filled in, matches a value. known is false if a variable has no
+// value. Variables stand for literal text, so a pattern whose variables are much longer than the value is not expanded.
+func (p *pattern) matches(c Context, value string, match func(pattern, value string) bool) (matched, known bool) {
+	literal := 0
+	for _, v := range p.variables {
+		values, set := c[v.key]
+		if len(values) != 1 && (set || !v.hasDefault) {
+			return false, false
+		}
+		if set {
+			literal += len(values[0])
+		}
+	}
+	if literal > utf8.UTFMax*len(value) { // characters that differ only in case can differ in length
+		return false, true
+	}
+	text, known := p.text(c)
+	return known && match(text, value), known
+}
+
 // like reports whether a compiled text matches a whole string. No pattern takes more than the
 // product of both lengths, and by far most of them much less: each text between two stars is
 // looked for once.
@@ -169,7 +189,10 @@ func after(text, s string) (string, bool) {
 		}
 		return s[i+len(text):], true
 	}
-	if len(text)*len(s) > 1<<12 {
+	if len(text) > len(s) {
+		return "", false
+	}
+	if len(text)*(len(s)-len(text)) > 1<<12 {
 		return afterLong(text, s)
 	}
 	for {

@@ -205,10 +205,11 @@ func (s *Statement) speaksOf(p *Principal, bounded bool) grant {
 	return directly
 }
 
-// namesWithin reports whether an entry names a user, role or session of an account.
+// namesWithin reports whether an entry names a user, role or session of an account. The unique ID of a deleted principal
+// does not tell its account, so it counts for every account. Otherwise a deletion would exempt all who remain.
 func (s *Statement) namesWithin(account string) bool {
 	for _, e := range s.principals {
-		if e.kind == "AWS" && !strings.HasSuffix(e.text, ":root") && strings.Contains(e.text, "::"+account+":") {
+		if e.kind == "AWS" && !strings.HasSuffix(e.text, ":root") && (strings.Contains(e.text, "::"+account+":") || !arn.Is(e.text)) {
 			return true
 		}
 	}

@@ -19,7 +19,7 @@ func (p *Policy) Public() bool {
 
 // narrows reports whether a condition with these values requires a certain account, identity or network.
 func (c *condition) narrows(values *node) bool {
-	if c.negated || c.exists || c.all || c.family.match == nil { // the last is Null; all can hold without the key
+	if c.negated || c.exists || c.all || c.order != nil || c.family.match == nil { // the last is Null; all can hold without the key
 		return false
 	}
 	items := values.items
@@ -33,14 +33,16 @@ func (c *condition) narrows(values *node) bool {
 func identifies(key, value string) bool {
 	fixed := func(text string) bool { return text != "" && !strings.ContainsAny(text, "*?$") }
 	switch key {
-	case "aws:principalaccount", "aws:principalorgid", "aws:sourceaccount", "aws:sourceowner", "aws:sourcevpc", "aws:sourcevpce":
+	case "aws:principalaccount", "aws:sourceaccount", "aws:sourceowner", "aws:vpceaccount":
+		return accountForm.MatchString(value) // an unsigned request has the account "anonymous"
+	case "aws:principalorgid", "aws:sourcevpc", "aws:sourcevpce":
 		return fixed(value)
 	case "aws:principalarn", "aws:sourcearn":
-		a, _ := arn.Parse(value)
-		return fixed(value) || fixed(a.Account)
+		a, isARN := arn.Parse(value)
+		return isARN && (fixed(value) || fixed(a.Account))
 	case "aws:userid":
 		id, _, _ := strings.Cut(value, ":")
-		return fixed(id)
+		return fixed(id) && !strings.EqualFold(id, "anonymous")
 	case "aws:sourceip":
 		network, err := netip.ParsePrefix(value)
 		if err != nil {

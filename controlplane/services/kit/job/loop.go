@@ -18,7 +18,8 @@ import (
 // Loops returns the control loops that run the jobs and forget old ones.
 func (e *Engine) Loops() []reconcile.Loop {
 	return []reconcile.Loop{
-		{Name: "job", Keys: active, Hint: hint, Do: e.advance, Workers: 4, Rarely: 10},
+		{Name: "job", Keys: active, Hint: hint, Do: e.advance, Workers: 4,
+			Account: store.Jobs.Account, Rarely: 10},
 		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Rarely: 3600},
 	}
 }

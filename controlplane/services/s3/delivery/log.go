@@ -71,6 +71,9 @@ func (l Log) Check(ctx context.Context, env *kit.Env, tx *store.Tx) error {
 	if objects.CheckKey(folder+"/"+strings.Repeat("x", longestName)) != nil {
 		return apierr.New("InvalidArgument", "The prefix is too long, or cannot be a part of an object's key.")
 	}
+	if strings.Count("/"+folder+"/", "/AWSLogs/") > 1 { // it could pass for the folder of the account that the prefix names
+		return apierr.New("InvalidArgument", "The prefix must not contain the folder AWSLogs.")
+	}
 	_, err := l.authorize(ctx, env, tx, folder+"/*")
 	return err
 }

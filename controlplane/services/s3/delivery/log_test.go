@@ -71,6 +71,14 @@ func TestLogsNeedThePolicyOrTheCallersPermission(t *testing.T) {
 	if got := c.get("central", "calls"); got != "records" {
 		t.Errorf("the object is %q", got)
 	}
+
+	c.Refused("InvalidS3PrefixException", `cloudtrail:UpdateTrail {"Name":"all","S3KeyPrefix":"AWSLogs/%s"}`, servicetest.Operator)
+	c.Update(func(tx *store.Tx) error {
+		owner := *store.Accounts.Get(tx, servicetest.Operator)
+		owner.Suspension.Since = tx.Now()
+		return store.Accounts.Put(tx, &owner)
+	})
+	c.fails(c.putTrail(), "has been disabled")
 }
 
 func TestStrangerCannotTakeOverAName(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
 // The supported types of document.
@@ -66,6 +68,13 @@ func (l *list) UnmarshalJSON(text []byte) error {
 
 // Parse reads and checks a document of a type. format is JSON or YAML.
 func Parse(kind, format, content string) (*Document, error) {
+	return parsed.Get(func() (*Document, error) { return parse(kind, format, content) }, kind, format, content)
+}
+
+// parsed keeps recent documents, because transactions use them.
+var parsed = bounded.Memo[*Document]{Size: 32}
+
+func parse(kind, format, content string) (*Document, error) {
 	text, err := Convert(content, format, "JSON")
 	if err != nil {
 		return nil, err
@@ -90,6 +99,9 @@ func decode(text []byte, into any) error {
 	if !json.Valid(text) {
 		return errors.New("the JSON is missing or not well-formed")
 	}
+	if err := bounded.CheckJSON(text); err != nil {
+		return err
+	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
 	err := decoder.Decode(into)
@@ -111,7 +123,7 @@ func Convert(content, from, to string) (string, error) {
 	case from == to:
 		return content, nil
 	case from == "JSON":
-		if err := json.Unmarshal([]byte(content), &tree); err != nil {
+		if err := bounded.UnmarshalJSON(content, &tree); err != nil {
 			return "", err
 		}
 		text, err := yaml.Marshal(tree)
@@ -119,6 +131,9 @@ func Convert(content, from, to string) (string, error) {
 	}
 	var root yaml.Node
 	if err := yaml.Unmarshal([]byte(content), &root); err != nil {
+		return "", err
+	}
+	if err := bounded.CheckYAML(&root); err != nil {
 		return "", err
 	}
 	if err := normalize(&root); err != nil {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/micacloud/mica/internal/bounded"
 	"github.com/micacloud/mica/internal/guestexec"
 )
 
@@ -49,9 +50,10 @@ func (d *Document) checkParameters() error {
 	if len(d.Parameters) > maxParameters {
 		return fmt.Errorf("a document can have at most %d parameters", maxParameters)
 	}
+	cost := 0
 	for _, name := range slices.Sorted(maps.Keys(d.Parameters)) {
 		p := d.Parameters[name]
-		switch {
+		switch cost += bounded.ParseCost(p.AllowedPattern); {
 		case !parameterName.MatchString(name):
 			return fmt.Errorf("the parameter name %.130q must consist of letters, digits and underscores", name)
 		case !slices.Contains([]string{"String", "StringList", "Integer", "Boolean"}, p.Type):
@@ -60,8 +62,10 @@ func (d *Document) checkParameters() error {
 			return fmt.Errorf("the interpolationType of the parameter %s must be ENV_VAR, in a Command document", name)
 		case len(p.AllowedPattern) > maxPattern:
 			return fmt.Errorf("the allowedPattern of the parameter %s is longer than %d bytes", name, maxPattern)
+		case cost > bounded.MaxParseCost:
+			return fmt.Errorf("up to the parameter %s, the allowedPatterns have too many Unicode classes, or ranges too wide to ignore case", name)
 		}
-		if _, err := patternSize(p.AllowedPattern); err != nil {
+		if _, err := bounded.RegexpSize(p.AllowedPattern, maxPatternSize); err != nil {
 			return fmt.Errorf("the allowedPattern of the parameter %s is not valid: %w", name, err)
 		}
 	}

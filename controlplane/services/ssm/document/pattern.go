@@ -4,55 +4,48 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"regexp/syntax"
+
+	"github.com/micacloud/mica/internal/bounded"
 )
 
-// Patterns are matched inside a transaction, so their cost is limited.
 const (
 	maxPatternSize = 4096
 	matchBudget    = 5_000_000 // for one request: the sizes of the patterns times the lengths of the values
 )
 
-// patternSize checks a pattern's syntax, and estimates the size of its program without compiling it.
-func patternSize(pattern string) (int, error) {
-	tree, err := syntax.Parse(pattern, syntax.Perl)
-	if err != nil {
-		return 0, err
-	}
-	if size := treeSize(tree); size <= maxPatternSize {
-		return size, nil
-	}
-	return 0, errors.New("it has too many repetitions")
-}
-
-func treeSize(tree *syntax.Regexp) int {
-	size := 1
-	if tree.Op == syntax.OpLiteral {
-		size = len(tree.Rune)
-	}
-	for _, sub := range tree.Sub {
-		size += treeSize(sub) * max(tree.Min, tree.Max, 1)
-	}
-	return size
-}
+// matched has the steps that recent matches took.
+var matched = bounded.Memo[int]{Size: 4096}
 
 // matchAll returns an error unless a pattern is empty, or matches the whole of each value.
 func matchAll(pattern string, values []string, budget *int) error {
-	size, err := patternSize(pattern)
-	if pattern == "" || err != nil {
-		return err
+	if pattern == "" {
+		return nil
 	}
+	steps, err := matched.Get(func() (int, error) { return match(pattern, values) }, append([]string{pattern}, values...)...)
+	if *budget -= steps; *budget < 0 {
+		return errors.New("is too long to be checked against its allowedPattern")
+	}
+	return err
+}
+
+// match returns the steps of matching all values. It does not begin if they exceed the budget.
+func match(pattern string, values []string) (steps int, err error) {
+	size, err := bounded.RegexpSize(pattern, maxPatternSize)
+	for _, v := range values {
+		steps += size * (len(v) + 1)
+	}
+	if err != nil || steps > matchBudget {
+		return steps, err
+	}
+
 	whole, err := regexp.Compile(`^(?:` + pattern + `)$`)
 	if err != nil {
-		return err
+		return steps, err
 	}
 	for _, v := range values {
-		if *budget -= size * (len(v) + 1); *budget < 0 {
-			return errors.New("is too long to be checked against its allowedPattern")
-		}
 		if !whole.MatchString(v) {
-			return fmt.Errorf("must match %s", pattern)
+			return steps, fmt.Errorf("must match %s", pattern)
 		}
 	}
-	return nil
+	return steps, nil
 }

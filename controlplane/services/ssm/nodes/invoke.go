@@ -64,7 +64,8 @@ func (t *turns) release(inv *model.Invocation) {
 // invocationLoop takes each invocation that is in progress through its steps.
 func (s *service) invocationLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-invocations", Do: s.invoke, Rarely: 30, Workers: pollWorkers, Timeout: 2 * callTimeout,
+		Name: "ssm-invocations", Do: s.invoke, Rarely: 30, Workers: pollWorkers,
+		Account: store.Invocations.Account, Timeout: 2 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			return keysOf(store.Invocations.Prefix(v, "status", string(model.RunInProgress)), func(inv *model.Invocation) string { return inv.ID })
 		},

@@ -116,6 +116,9 @@ func (s *service) register(r *kit.Registry) {
 	wire.Handle(r, writes("TerminateSession", "session"), terminateSession)
 	wire.Handle(r, writes("ResumeSession", "session"), resumeSession)
 	wire.Handle(r, reads("DescribeSessions", "session"), describeSessions)
+
+	// These parse a document, or match values against its patterns.
+	r.Rehearse("ssm:CreateDocument", "ssm:UpdateDocument", "ssm:SendCommand", "ssm:StartSession", "ssm:CreateAssociation", "ssm:UpdateAssociation")
 }
 
 func invalid(format string, args ...any) error {

@@ -1,6 +1,7 @@
 package nodes_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -14,6 +15,10 @@ import (
 type keptEvents struct {
 	logs.Events
 	text string
+}
+
+func (*keptEvents) Extents(context.Context, string) (map[string]model.LogExtent, error) {
+	return nil, nil
 }
 
 func (k *keptEvents) Put(events []model.LogEvent) error {

@@ -21,7 +21,8 @@ const pingEvery = 5 * time.Minute
 // pingLoop keeps a ManagedNode for each instance whose role allows management.
 func (s *service) pingLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-ping", Do: s.ping, Rarely: 10, Workers: 8, Timeout: 3 * callTimeout,
+		Name: "ssm-ping", Do: s.ping, Rarely: 10, Workers: 8,
+		Account: store.Instances.Account, Timeout: 3 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			keys := map[string]bool{}
 			for i := range store.Instances.Prefix(v, "profile", "") {

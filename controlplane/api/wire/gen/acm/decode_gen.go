@@ -14,7 +14,7 @@ func (v *AddTagsToCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Length(k, v.CertificateArn, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -105,7 +105,7 @@ func (v *Filters) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Refuse(k)
 		case "keyTypes":
 			v.KeyTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesKeyAlgorithm); e != nil {
 					v.KeyTypes = append(v.KeyTypes, *e)
 				}
@@ -151,7 +151,7 @@ func (v *ImportCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.CertificateChain = d.Bytes(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -172,14 +172,14 @@ func (v *ListCertificatesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "CertificateStatuses":
 			v.CertificateStatuses = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesCertificateStatus); e != nil {
 					v.CertificateStatuses = append(v.CertificateStatuses, *e)
 				}
 			}
 		case "CertificateKeyPairOrigins":
 			v.CertificateKeyPairOrigins = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesCertificateKeyPairOrigin); e != nil {
 					v.CertificateKeyPairOrigins = append(v.CertificateKeyPairOrigins, *e)
 				}
@@ -230,7 +230,7 @@ func (v *RemoveTagsFromCertificateRequest) DecodeQuery(d *query.Decoder, n *quer
 			d.Length(k, v.CertificateArn, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -271,7 +271,7 @@ func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.ValidationMethod = d.Enum(k, valuesValidationMethod)
 		case "SubjectAlternativeNames":
 			v.SubjectAlternativeNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.SubjectAlternativeNames = append(v.SubjectAlternativeNames, *e)
 				}
@@ -282,7 +282,7 @@ func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Length(k, v.IdempotencyToken, 1, 32)
 		case "DomainValidationOptions":
 			v.DomainValidationOptions = []*DomainValidationOption{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(DomainValidationOption)
 				e.DecodeQuery(d, k)
 				v.DomainValidationOptions = append(v.DomainValidationOptions, e)
@@ -296,7 +296,7 @@ func (v *RequestCertificateRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Refuse(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)

@@ -13,6 +13,7 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"UpdateCertificateOptions": "the CA decides about certificate transparency",
 	},
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -45,7 +45,7 @@ func (v *AlarmSpecification) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Alarms":
 			v.Alarms = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Alarms = append(v.Alarms, *e)
 				}
@@ -63,7 +63,7 @@ func (v *AttachInstancesQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -88,7 +88,7 @@ func (v *AttachLoadBalancerTargetGroupsType) DecodeQuery(d *query.Decoder, n *qu
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "TargetGroupARNs":
 			v.TargetGroupARNs = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TargetGroupARNs = append(v.TargetGroupARNs, *e)
 				}
@@ -111,7 +111,7 @@ func (v *AttachTrafficSourcesType) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "TrafficSources":
 			v.TrafficSources = []*TrafficSourceIdentifier{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TrafficSourceIdentifier)
 				e.DecodeQuery(d, k)
 				v.TrafficSources = append(v.TrafficSources, e)
@@ -133,7 +133,7 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "AutoScalingGroupNames":
 			v.AutoScalingGroupNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AutoScalingGroupNames = append(v.AutoScalingGroupNames, *e)
 				}
@@ -146,7 +146,7 @@ func (v *AutoScalingGroupNamesType) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.MaxRecords = d.Int(k, 32)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -212,7 +212,7 @@ func (v *BatchDeleteScheduledActionType) DecodeQuery(d *query.Decoder, n *query.
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "ScheduledActionNames":
 			v.ScheduledActionNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ScheduledActionNames = append(v.ScheduledActionNames, *e)
 				}
@@ -235,7 +235,7 @@ func (v *BatchPutScheduledUpdateGroupActionType) DecodeQuery(d *query.Decoder, n
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "ScheduledUpdateGroupActions":
 			v.ScheduledUpdateGroupActions = []*ScheduledUpdateGroupActionRequest{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ScheduledUpdateGroupActionRequest)
 				e.DecodeQuery(d, k)
 				v.ScheduledUpdateGroupActions = append(v.ScheduledUpdateGroupActions, e)
@@ -313,14 +313,14 @@ func (v *CapacityReservationTarget) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "CapacityReservationIds":
 			v.CapacityReservationIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.CapacityReservationIds = append(v.CapacityReservationIds, *e)
 				}
 			}
 		case "CapacityReservationResourceGroupArns":
 			v.CapacityReservationResourceGroupArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.CapacityReservationResourceGroupArns = append(v.CapacityReservationResourceGroupArns, *e)
 				}
@@ -366,7 +366,7 @@ func (v *CpuPerformanceFactorRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 		switch k.Name {
 		case "Reference":
 			v.References = []*PerformanceFactorReferenceRequest{}
-			for _, k := range d.Items(k, "item") {
+			for k := range d.Items(k, "item") {
 				e := new(PerformanceFactorReferenceRequest)
 				e.DecodeQuery(d, k)
 				v.References = append(v.References, e)
@@ -409,28 +409,28 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DefaultCooldown = d.Int(k, 32)
 		case "AvailabilityZones":
 			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
 		case "AvailabilityZoneIds":
 			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
 				}
 			}
 		case "LoadBalancerNames":
 			v.LoadBalancerNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LoadBalancerNames = append(v.LoadBalancerNames, *e)
 				}
 			}
 		case "TargetGroupARNs":
 			v.TargetGroupARNs = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TargetGroupARNs = append(v.TargetGroupARNs, *e)
 				}
@@ -448,7 +448,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Length(k, v.VPCZoneIdentifier, 1, 5000)
 		case "TerminationPolicies":
 			v.TerminationPolicies = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TerminationPolicies = append(v.TerminationPolicies, *e)
 				}
@@ -459,7 +459,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.CapacityRebalance = d.Bool(k)
 		case "LifecycleHookSpecificationList":
 			v.LifecycleHookSpecificationList = []*LifecycleHookSpecification{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(LifecycleHookSpecification)
 				e.DecodeQuery(d, k)
 				v.LifecycleHookSpecificationList = append(v.LifecycleHookSpecificationList, e)
@@ -468,7 +468,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DeletionProtection = d.Enum(k, valuesDeletionProtection)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -487,7 +487,7 @@ func (v *CreateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DefaultInstanceWarmup = d.Int(k, 32)
 		case "TrafficSources":
 			v.TrafficSources = []*TrafficSourceIdentifier{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TrafficSourceIdentifier)
 				e.DecodeQuery(d, k)
 				v.TrafficSources = append(v.TrafficSources, e)
@@ -537,7 +537,7 @@ func (v *CreateLaunchConfigurationType) DecodeQuery(d *query.Decoder, n *query.N
 			d.Length(k, v.KeyName, 1, 255)
 		case "SecurityGroups":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -563,7 +563,7 @@ func (v *CreateLaunchConfigurationType) DecodeQuery(d *query.Decoder, n *query.N
 			d.Length(k, v.RamdiskId, 1, 255)
 		case "BlockDeviceMappings":
 			v.BlockDeviceMappings = []*BlockDeviceMapping{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(BlockDeviceMapping)
 				e.DecodeQuery(d, k)
 				v.BlockDeviceMappings = append(v.BlockDeviceMappings, e)
@@ -603,7 +603,7 @@ func (v *CreateOrUpdateTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -626,7 +626,7 @@ func (v *CustomizedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.N
 			v.Namespace = d.Text(k)
 		case "Dimensions":
 			v.Dimensions = []*MetricDimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -640,7 +640,7 @@ func (v *CustomizedMetricSpecification) DecodeQuery(d *query.Decoder, n *query.N
 			d.InRange(k, v.Period, 1, 9223372036854775807)
 		case "Metrics":
 			v.Metrics = []*TargetTrackingMetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetTrackingMetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.Metrics = append(v.Metrics, e)
@@ -750,7 +750,7 @@ func (v *DeleteTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -808,7 +808,7 @@ func (v *DescribeAutoScalingInstancesType) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -844,7 +844,7 @@ func (v *DescribeInstanceRefreshesType) DecodeQuery(d *query.Decoder, n *query.N
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "InstanceRefreshIds":
 			v.InstanceRefreshIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceRefreshIds = append(v.InstanceRefreshIds, *e)
 				}
@@ -881,7 +881,7 @@ func (v *DescribeLifecycleHooksType) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "LifecycleHookNames":
 			v.LifecycleHookNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LifecycleHookNames = append(v.LifecycleHookNames, *e)
 				}
@@ -950,7 +950,7 @@ func (v *DescribeNotificationConfigurationsType) DecodeQuery(d *query.Decoder, n
 		switch k.Name {
 		case "AutoScalingGroupNames":
 			v.AutoScalingGroupNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AutoScalingGroupNames = append(v.AutoScalingGroupNames, *e)
 				}
@@ -975,14 +975,14 @@ func (v *DescribePoliciesType) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "PolicyNames":
 			v.PolicyNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyNames = append(v.PolicyNames, *e)
 				}
 			}
 		case "PolicyTypes":
 			v.PolicyTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyTypes = append(v.PolicyTypes, *e)
 				}
@@ -1004,7 +1004,7 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 		switch k.Name {
 		case "ActivityIds":
 			v.ActivityIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ActivityIds = append(v.ActivityIds, *e)
 				}
@@ -1020,7 +1020,7 @@ func (v *DescribeScalingActivitiesType) DecodeQuery(d *query.Decoder, n *query.N
 			v.NextToken = d.Text(k)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -1052,7 +1052,7 @@ func (v *DescribeScheduledActionsType) DecodeQuery(d *query.Decoder, n *query.No
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "ScheduledActionNames":
 			v.ScheduledActionNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ScheduledActionNames = append(v.ScheduledActionNames, *e)
 				}
@@ -1078,7 +1078,7 @@ func (v *DescribeTagsType) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -1171,7 +1171,7 @@ func (v *DetachInstancesQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -1199,7 +1199,7 @@ func (v *DetachLoadBalancerTargetGroupsType) DecodeQuery(d *query.Decoder, n *qu
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "TargetGroupARNs":
 			v.TargetGroupARNs = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TargetGroupARNs = append(v.TargetGroupARNs, *e)
 				}
@@ -1222,7 +1222,7 @@ func (v *DetachTrafficSourcesType) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "TrafficSources":
 			v.TrafficSources = []*TrafficSourceIdentifier{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TrafficSourceIdentifier)
 				e.DecodeQuery(d, k)
 				v.TrafficSources = append(v.TrafficSources, e)
@@ -1245,7 +1245,7 @@ func (v *DisableMetricsCollectionQuery) DecodeQuery(d *query.Decoder, n *query.N
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
@@ -1297,7 +1297,7 @@ func (v *EnableMetricsCollectionQuery) DecodeQuery(d *query.Decoder, n *query.No
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
@@ -1320,7 +1320,7 @@ func (v *EnterStandbyQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -1369,7 +1369,7 @@ func (v *ExitStandbyQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -1393,7 +1393,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Name = d.Text(k)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1492,7 +1492,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "CpuManufacturers":
 			v.CpuManufacturers = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesCpuManufacturer); e != nil {
 					v.CpuManufacturers = append(v.CpuManufacturers, *e)
 				}
@@ -1503,7 +1503,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "ExcludedInstanceTypes":
 			v.ExcludedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ExcludedInstanceTypes = append(v.ExcludedInstanceTypes, *e)
 				}
@@ -1511,7 +1511,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ExcludedInstanceTypes), 0, 400)
 		case "InstanceGenerations":
 			v.InstanceGenerations = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesInstanceGeneration); e != nil {
 					v.InstanceGenerations = append(v.InstanceGenerations, *e)
 				}
@@ -1539,7 +1539,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LocalStorage = d.Enum(k, valuesLocalStorage)
 		case "LocalStorageTypes":
 			v.LocalStorageTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesLocalStorageType); e != nil {
 					v.LocalStorageTypes = append(v.LocalStorageTypes, *e)
 				}
@@ -1554,7 +1554,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AcceleratorTypes":
 			v.AcceleratorTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesAcceleratorType); e != nil {
 					v.AcceleratorTypes = append(v.AcceleratorTypes, *e)
 				}
@@ -1565,14 +1565,14 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AcceleratorManufacturers":
 			v.AcceleratorManufacturers = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesAcceleratorManufacturer); e != nil {
 					v.AcceleratorManufacturers = append(v.AcceleratorManufacturers, *e)
 				}
 			}
 		case "AcceleratorNames":
 			v.AcceleratorNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesAcceleratorName); e != nil {
 					v.AcceleratorNames = append(v.AcceleratorNames, *e)
 				}
@@ -1587,7 +1587,7 @@ func (v *InstanceRequirements) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "AllowedInstanceTypes":
 			v.AllowedInstanceTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AllowedInstanceTypes = append(v.AllowedInstanceTypes, *e)
 				}
@@ -1666,7 +1666,7 @@ func (v *LaunchConfigurationNamesType) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "LaunchConfigurationNames":
 			v.LaunchConfigurationNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LaunchConfigurationNames = append(v.LaunchConfigurationNames, *e)
 				}
@@ -1692,7 +1692,7 @@ func (v *LaunchTemplate) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Overrides":
 			v.Overrides = []*LaunchTemplateOverrides{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(LaunchTemplateOverrides)
 				e.DecodeQuery(d, k)
 				v.Overrides = append(v.Overrides, e)
@@ -1826,7 +1826,7 @@ func (v *Metric) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.MetricName = d.Text(k)
 		case "Dimensions":
 			v.Dimensions = []*MetricDimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -1993,7 +1993,7 @@ func (v *PredictiveScalingConfiguration) DecodeQuery(d *query.Decoder, n *query.
 		switch k.Name {
 		case "MetricSpecifications":
 			v.MetricSpecifications = []*PredictiveScalingMetricSpecification{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PredictiveScalingMetricSpecification)
 				e.DecodeQuery(d, k)
 				v.MetricSpecifications = append(v.MetricSpecifications, e)
@@ -2022,7 +2022,7 @@ func (v *PredictiveScalingCustomizedCapacityMetric) DecodeQuery(d *query.Decoder
 		switch k.Name {
 		case "MetricDataQueries":
 			v.MetricDataQueries = []*MetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.MetricDataQueries = append(v.MetricDataQueries, e)
@@ -2041,7 +2041,7 @@ func (v *PredictiveScalingCustomizedLoadMetric) DecodeQuery(d *query.Decoder, n 
 		switch k.Name {
 		case "MetricDataQueries":
 			v.MetricDataQueries = []*MetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.MetricDataQueries = append(v.MetricDataQueries, e)
@@ -2060,7 +2060,7 @@ func (v *PredictiveScalingCustomizedScalingMetric) DecodeQuery(d *query.Decoder,
 		switch k.Name {
 		case "MetricDataQueries":
 			v.MetricDataQueries = []*MetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.MetricDataQueries = append(v.MetricDataQueries, e)
@@ -2208,7 +2208,7 @@ func (v *PutNotificationConfigurationType) DecodeQuery(d *query.Decoder, n *quer
 			d.Length(k, v.TopicARN, 1, 255)
 		case "NotificationTypes":
 			v.NotificationTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.NotificationTypes = append(v.NotificationTypes, *e)
 				}
@@ -2252,7 +2252,7 @@ func (v *PutScalingPolicyType) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.MetricAggregationType, 1, 32)
 		case "StepAdjustments":
 			v.StepAdjustments = []*StepAdjustment{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(StepAdjustment)
 				e.DecodeQuery(d, k)
 				v.StepAdjustments = append(v.StepAdjustments, e)
@@ -2379,7 +2379,7 @@ func (v *RefreshPreferences) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.InstanceWarmup, 0, 9223372036854775807)
 		case "CheckpointPercentages":
 			v.CheckpointPercentages = []int64{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Int(k, 32); e != nil {
 					v.CheckpointPercentages = append(v.CheckpointPercentages, *e)
 				}
@@ -2436,7 +2436,7 @@ func (v *ScalingProcessQuery) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.AutoScalingGroupName, 1, 255)
 		case "ScalingProcesses":
 			v.ScalingProcesses = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ScalingProcesses = append(v.ScalingProcesses, *e)
 				}
@@ -2527,7 +2527,7 @@ func (v *SetInstanceProtectionQuery) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -2701,7 +2701,7 @@ func (v *TerminateInstanceInAutoScalingGroupType) DecodeQuery(d *query.Decoder, 
 			d.Length(k, v.InstanceId, 1, 19)
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -2781,14 +2781,14 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			v.DefaultCooldown = d.Int(k, 32)
 		case "AvailabilityZones":
 			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
 			}
 		case "AvailabilityZoneIds":
 			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
 				}
@@ -2806,7 +2806,7 @@ func (v *UpdateAutoScalingGroupType) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Length(k, v.VPCZoneIdentifier, 1, 5000)
 		case "TerminationPolicies":
 			v.TerminationPolicies = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TerminationPolicies = append(v.TerminationPolicies, *e)
 				}

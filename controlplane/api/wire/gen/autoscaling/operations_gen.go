@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "autoscaling", Signs: "autoscaling", Policy: "autoscaling", Protocols: []protocol.Protocol{protocol.AWSQuery},
 	Version: "2011-01-01", Namespace: "http://autoscaling.amazonaws.com/doc/2011-01-01/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationError",
+	Invalid:   "ValidationError",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

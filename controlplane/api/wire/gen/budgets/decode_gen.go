@@ -28,7 +28,7 @@ func (v *Budget) DecodeQuery(d *query.Decoder, n *query.Node) {
 			for name, k := range d.Entries(k, "entry", "key", "value") {
 				var itemsDimensionValues []string
 				itemsDimensionValues = []string{}
-				for _, k := range d.Items(k, "member") {
+				for k := range d.Items(k, "member") {
 					if e := d.Text(k); e != nil {
 						itemsDimensionValues = append(itemsDimensionValues, *e)
 					}
@@ -61,7 +61,7 @@ func (v *Budget) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesMetric); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
@@ -149,7 +149,7 @@ func (v *CreateBudgetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "NotificationsWithSubscribers":
 			v.NotificationsWithSubscribers = []*NotificationWithSubscribers{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(NotificationWithSubscribers)
 				e.DecodeQuery(d, k)
 				v.NotificationsWithSubscribers = append(v.NotificationsWithSubscribers, e)
@@ -157,7 +157,7 @@ func (v *CreateBudgetRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.NotificationsWithSubscribers), 0, 10)
 		case "ResourceTags":
 			v.ResourceTags = []*ResourceTag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ResourceTag)
 				e.DecodeQuery(d, k)
 				v.ResourceTags = append(v.ResourceTags, e)
@@ -188,7 +188,7 @@ func (v *CreateNotificationRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "Subscribers":
 			v.Subscribers = []*Subscriber{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Subscriber)
 				e.DecodeQuery(d, k)
 				v.Subscribers = append(v.Subscribers, e)
@@ -461,14 +461,14 @@ func (v *Expression) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Or":
 			v.Or = []*Expression{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Expression)
 				e.DecodeQuery(d, k)
 				v.Or = append(v.Or, e)
 			}
 		case "And":
 			v.And = []*Expression{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Expression)
 				e.DecodeQuery(d, k)
 				v.And = append(v.And, e)
@@ -502,7 +502,7 @@ func (v *ExpressionDimensionValues) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.Key = d.Enum(k, valuesDimension)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -510,7 +510,7 @@ func (v *ExpressionDimensionValues) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Count(k, len(v.Values), 1, 2147483647)
 		case "MatchOptions":
 			v.MatchOptions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesMatchOption); e != nil {
 					v.MatchOptions = append(v.MatchOptions, *e)
 				}
@@ -590,7 +590,7 @@ func (v *NotificationWithSubscribers) DecodeQuery(d *query.Decoder, n *query.Nod
 			}
 		case "Subscribers":
 			v.Subscribers = []*Subscriber{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Subscriber)
 				e.DecodeQuery(d, k)
 				v.Subscribers = append(v.Subscribers, e)
@@ -670,7 +670,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1011)
 		case "ResourceTags":
 			v.ResourceTags = []*ResourceTag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ResourceTag)
 				e.DecodeQuery(d, k)
 				v.ResourceTags = append(v.ResourceTags, e)
@@ -694,7 +694,7 @@ func (v *TagValues) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 0, 1024)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -702,7 +702,7 @@ func (v *TagValues) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Values), 1, 2147483647)
 		case "MatchOptions":
 			v.MatchOptions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesMatchOption); e != nil {
 					v.MatchOptions = append(v.MatchOptions, *e)
 				}
@@ -738,7 +738,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1011)
 		case "ResourceTagKeys":
 			v.ResourceTagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceTagKeys = append(v.ResourceTagKeys, *e)
 				}

@@ -10,6 +10,13 @@ var Service = &protocol.Service{
 	Version: "2016-10-20", Namespace: "", Target: "AWSBudgetServiceGateway", Global: true,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameterException",
+	Sensitive: map[string][]string{
+		"CreateBudget":       {"Address"},
+		"CreateNotification": {"Address"},
+		"CreateSubscriber":   {"Address"},
+		"UpdateSubscriber":   {"Address"},
+		"DeleteSubscriber":   {"Address"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

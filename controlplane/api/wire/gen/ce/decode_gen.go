@@ -50,14 +50,14 @@ func (v *DimensionValues) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Key = d.Enum(k, valuesDimension)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "MatchOptions":
 			v.MatchOptions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesMatchOption); e != nil {
 					v.MatchOptions = append(v.MatchOptions, *e)
 				}
@@ -75,14 +75,14 @@ func (v *Expression) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Or":
 			v.Or = []*Expression{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Expression)
 				e.DecodeQuery(d, k)
 				v.Or = append(v.Or, e)
 			}
 		case "And":
 			v.And = []*Expression{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Expression)
 				e.DecodeQuery(d, k)
 				v.And = append(v.And, e)
@@ -124,14 +124,14 @@ func (v *GetCostAndUsageRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
 			}
 		case "GroupBy":
 			v.GroupBy = []*GroupDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(GroupDefinition)
 				e.DecodeQuery(d, k)
 				v.GroupBy = append(v.GroupBy, e)
@@ -203,7 +203,7 @@ func (v *GetDimensionValuesRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			}
 		case "SortBy":
 			v.SortBy = []*SortDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(SortDefinition)
 				e.DecodeQuery(d, k)
 				v.SortBy = append(v.SortBy, e)
@@ -235,7 +235,7 @@ func (v *GetReservationCoverageRequest) DecodeQuery(d *query.Decoder, n *query.N
 			}
 		case "GroupBy":
 			v.GroupBy = []*GroupDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(GroupDefinition)
 				e.DecodeQuery(d, k)
 				v.GroupBy = append(v.GroupBy, e)
@@ -248,7 +248,7 @@ func (v *GetReservationCoverageRequest) DecodeQuery(d *query.Decoder, n *query.N
 			}
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
@@ -279,7 +279,7 @@ func (v *GetReservationUtilizationRequest) DecodeQuery(d *query.Decoder, n *quer
 			}
 		case "GroupBy":
 			v.GroupBy = []*GroupDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(GroupDefinition)
 				e.DecodeQuery(d, k)
 				v.GroupBy = append(v.GroupBy, e)
@@ -316,7 +316,7 @@ func (v *GetSavingsPlansCoverageRequest) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "GroupBy":
 			v.GroupBy = []*GroupDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(GroupDefinition)
 				e.DecodeQuery(d, k)
 				v.GroupBy = append(v.GroupBy, e)
@@ -329,7 +329,7 @@ func (v *GetSavingsPlansCoverageRequest) DecodeQuery(d *query.Decoder, n *query.
 			}
 		case "Metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}
@@ -394,7 +394,7 @@ func (v *GetTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "SortBy":
 			v.SortBy = []*SortDefinition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(SortDefinition)
 				e.DecodeQuery(d, k)
 				v.SortBy = append(v.SortBy, e)
@@ -470,7 +470,7 @@ func (v *ListCostAllocationTagsRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.Status = d.Enum(k, valuesCostAllocationTagStatus)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -517,14 +517,14 @@ func (v *TagValues) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 0, 1024)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "MatchOptions":
 			v.MatchOptions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesMatchOption); e != nil {
 					v.MatchOptions = append(v.MatchOptions, *e)
 				}
@@ -542,7 +542,7 @@ func (v *UpdateCostAllocationTagsStatusRequest) DecodeQuery(d *query.Decoder, n 
 		switch k.Name {
 		case "CostAllocationTagsStatus":
 			v.CostAllocationTagsStatus = []*CostAllocationTagStatusEntry{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(CostAllocationTagStatusEntry)
 				e.DecodeQuery(d, k)
 				v.CostAllocationTagsStatus = append(v.CostAllocationTagsStatus, e)

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "ce", Signs: "ce", Policy: "ce", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2017-10-25", Namespace: "", Target: "AWSInsightsIndexService", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

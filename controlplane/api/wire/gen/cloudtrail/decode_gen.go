@@ -13,7 +13,7 @@ func (v *AddTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceId = d.Text(k)
 		case "TagsList":
 			v.TagsList = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TagsList = append(v.TagsList, e)
@@ -37,7 +37,7 @@ func (v *AdvancedEventSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Name, 0, 1000)
 		case "FieldSelectors":
 			v.FieldSelectors = []*AdvancedFieldSelector{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(AdvancedFieldSelector)
 				e.DecodeQuery(d, k)
 				v.FieldSelectors = append(v.FieldSelectors, e)
@@ -60,7 +60,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Field, 1, 1000)
 		case "Equals":
 			v.Equals = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Equals = append(v.Equals, *e)
 				}
@@ -68,7 +68,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Equals), 1, 2147483647)
 		case "StartsWith":
 			v.StartsWith = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.StartsWith = append(v.StartsWith, *e)
 				}
@@ -76,7 +76,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.StartsWith), 1, 2147483647)
 		case "EndsWith":
 			v.EndsWith = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.EndsWith = append(v.EndsWith, *e)
 				}
@@ -84,7 +84,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.EndsWith), 1, 2147483647)
 		case "NotEquals":
 			v.NotEquals = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.NotEquals = append(v.NotEquals, *e)
 				}
@@ -92,7 +92,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.NotEquals), 1, 2147483647)
 		case "NotStartsWith":
 			v.NotStartsWith = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.NotStartsWith = append(v.NotStartsWith, *e)
 				}
@@ -100,7 +100,7 @@ func (v *AdvancedFieldSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.NotStartsWith), 1, 2147483647)
 		case "NotEndsWith":
 			v.NotEndsWith = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.NotEndsWith = append(v.NotEndsWith, *e)
 				}
@@ -142,7 +142,7 @@ func (v *CreateTrailRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.IsOrganizationTrail = d.Bool(k)
 		case "TagsList":
 			v.TagsList = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TagsList = append(v.TagsList, e)
@@ -167,7 +167,7 @@ func (v *DataResource) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Type = d.Text(k)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -199,7 +199,7 @@ func (v *DescribeTrailsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "trailNameList":
 			v.TrailNameList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TrailNameList = append(v.TrailNameList, *e)
 				}
@@ -223,14 +223,14 @@ func (v *EventSelector) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.IncludeManagementEvents = d.Bool(k)
 		case "DataResources":
 			v.DataResources = []*DataResource{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(DataResource)
 				e.DecodeQuery(d, k)
 				v.DataResources = append(v.DataResources, e)
 			}
 		case "ExcludeManagementEventSources":
 			v.ExcludeManagementEventSources = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ExcludeManagementEventSources = append(v.ExcludeManagementEventSources, *e)
 				}
@@ -290,7 +290,7 @@ func (v *ListTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceIdList":
 			v.ResourceIdList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceIdList = append(v.ResourceIdList, *e)
 				}
@@ -342,7 +342,7 @@ func (v *LookupEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "LookupAttributes":
 			v.LookupAttributes = []*LookupAttribute{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(LookupAttribute)
 				e.DecodeQuery(d, k)
 				v.LookupAttributes = append(v.LookupAttributes, e)
@@ -373,14 +373,14 @@ func (v *PutEventSelectorsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.TrailName = d.Text(k)
 		case "EventSelectors":
 			v.EventSelectors = []*EventSelector{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(EventSelector)
 				e.DecodeQuery(d, k)
 				v.EventSelectors = append(v.EventSelectors, e)
 			}
 		case "AdvancedEventSelectors":
 			v.AdvancedEventSelectors = []*AdvancedEventSelector{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(AdvancedEventSelector)
 				e.DecodeQuery(d, k)
 				v.AdvancedEventSelectors = append(v.AdvancedEventSelectors, e)
@@ -401,7 +401,7 @@ func (v *RemoveTagsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceId = d.Text(k)
 		case "TagsList":
 			v.TagsList = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TagsList = append(v.TagsList, e)

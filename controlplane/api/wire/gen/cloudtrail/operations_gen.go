@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "cloudtrail", Signs: "cloudtrail", Policy: "cloudtrail", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2013-11-01", Namespace: "", Target: "com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidParameterException",
+	Invalid:   "InvalidParameterException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

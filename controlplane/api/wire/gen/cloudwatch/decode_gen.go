@@ -11,7 +11,7 @@ func (v *DeleteAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "AlarmNames":
 			v.AlarmNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmNames = append(v.AlarmNames, *e)
 				}
@@ -31,7 +31,7 @@ func (v *DeleteDashboardsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "DashboardNames":
 			v.DashboardNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.DashboardNames = append(v.DashboardNames, *e)
 				}
@@ -55,7 +55,7 @@ func (v *DescribeAlarmHistoryInput) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Refuse(k)
 		case "AlarmTypes":
 			v.AlarmTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesAlarmType); e != nil {
 					v.AlarmTypes = append(v.AlarmTypes, *e)
 				}
@@ -96,7 +96,7 @@ func (v *DescribeAlarmsForMetricInput) DecodeQuery(d *query.Decoder, n *query.No
 			v.ExtendedStatistic = d.Text(k)
 		case "Dimensions":
 			v.Dimensions = []*Dimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Dimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -122,7 +122,7 @@ func (v *DescribeAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "AlarmNames":
 			v.AlarmNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmNames = append(v.AlarmNames, *e)
 				}
@@ -133,7 +133,7 @@ func (v *DescribeAlarmsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.AlarmNamePrefix, 1, 255)
 		case "AlarmTypes":
 			v.AlarmTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesAlarmType); e != nil {
 					v.AlarmTypes = append(v.AlarmTypes, *e)
 				}
@@ -204,7 +204,7 @@ func (v *DisableAlarmActionsInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "AlarmNames":
 			v.AlarmNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmNames = append(v.AlarmNames, *e)
 				}
@@ -224,7 +224,7 @@ func (v *EnableAlarmActionsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "AlarmNames":
 			v.AlarmNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmNames = append(v.AlarmNames, *e)
 				}
@@ -275,7 +275,7 @@ func (v *EntityMetricData) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "MetricData":
 			v.MetricData = []*MetricDatum{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDatum)
 				e.DecodeQuery(d, k)
 				v.MetricData = append(v.MetricData, e)
@@ -307,7 +307,7 @@ func (v *GetMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "MetricDataQueries":
 			v.MetricDataQueries = []*MetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.MetricDataQueries = append(v.MetricDataQueries, e)
@@ -348,7 +348,7 @@ func (v *GetMetricStatisticsInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.Length(k, v.MetricName, 1, 255)
 		case "Dimensions":
 			v.Dimensions = []*Dimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Dimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -363,7 +363,7 @@ func (v *GetMetricStatisticsInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.InRange(k, v.Period, 1, 9223372036854775807)
 		case "Statistics":
 			v.Statistics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesStatistic); e != nil {
 					v.Statistics = append(v.Statistics, *e)
 				}
@@ -371,7 +371,7 @@ func (v *GetMetricStatisticsInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.Count(k, len(v.Statistics), 1, 5)
 		case "ExtendedStatistics":
 			v.ExtendedStatistics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ExtendedStatistics = append(v.ExtendedStatistics, *e)
 				}
@@ -431,7 +431,7 @@ func (v *ListMetricsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.MetricName, 1, 255)
 		case "Dimensions":
 			v.Dimensions = []*DimensionFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(DimensionFilter)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -479,7 +479,7 @@ func (v *Metric) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.MetricName, 1, 255)
 		case "Dimensions":
 			v.Dimensions = []*Dimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Dimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -532,7 +532,7 @@ func (v *MetricDatum) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.MetricName, 1, 255)
 		case "Dimensions":
 			v.Dimensions = []*Dimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Dimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -548,14 +548,14 @@ func (v *MetricDatum) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Values":
 			v.Values = []float64{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Float(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "Counts":
 			v.Counts = []float64{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Float(k); e != nil {
 					v.Counts = append(v.Counts, *e)
 				}
@@ -606,7 +606,7 @@ func (v *PutCompositeAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ActionsEnabled = d.Bool(k)
 		case "AlarmActions":
 			v.AlarmActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmActions = append(v.AlarmActions, *e)
 				}
@@ -623,7 +623,7 @@ func (v *PutCompositeAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.AlarmRule, 1, 10240)
 		case "InsufficientDataActions":
 			v.InsufficientDataActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InsufficientDataActions = append(v.InsufficientDataActions, *e)
 				}
@@ -631,7 +631,7 @@ func (v *PutCompositeAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.InsufficientDataActions), 0, 5)
 		case "OKActions":
 			v.OKActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.OKActions = append(v.OKActions, *e)
 				}
@@ -639,7 +639,7 @@ func (v *PutCompositeAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.OKActions), 0, 5)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -670,7 +670,7 @@ func (v *PutDashboardInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DashboardBody = d.Text(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -698,7 +698,7 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ActionsEnabled = d.Bool(k)
 		case "OKActions":
 			v.OKActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.OKActions = append(v.OKActions, *e)
 				}
@@ -706,7 +706,7 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.OKActions), 0, 5)
 		case "AlarmActions":
 			v.AlarmActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlarmActions = append(v.AlarmActions, *e)
 				}
@@ -714,7 +714,7 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.AlarmActions), 0, 5)
 		case "InsufficientDataActions":
 			v.InsufficientDataActions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InsufficientDataActions = append(v.InsufficientDataActions, *e)
 				}
@@ -732,7 +732,7 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ExtendedStatistic = d.Text(k)
 		case "Dimensions":
 			v.Dimensions = []*Dimension{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Dimension)
 				e.DecodeQuery(d, k)
 				v.Dimensions = append(v.Dimensions, e)
@@ -761,14 +761,14 @@ func (v *PutMetricAlarmInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.EvaluateLowSampleCountPercentile, 1, 255)
 		case "Metrics":
 			v.Metrics = []*MetricDataQuery{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDataQuery)
 				e.DecodeQuery(d, k)
 				v.Metrics = append(v.Metrics, e)
 			}
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -803,14 +803,14 @@ func (v *PutMetricDataInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Namespace, 1, 255)
 		case "MetricData":
 			v.MetricData = []*MetricDatum{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricDatum)
 				e.DecodeQuery(d, k)
 				v.MetricData = append(v.MetricData, e)
 			}
 		case "EntityMetricData":
 			v.EntityMetricData = []*EntityMetricData{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(EntityMetricData)
 				e.DecodeQuery(d, k)
 				v.EntityMetricData = append(v.EntityMetricData, e)
@@ -901,7 +901,7 @@ func (v *TagResourceInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1024)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -924,7 +924,7 @@ func (v *UntagResourceInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1024)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

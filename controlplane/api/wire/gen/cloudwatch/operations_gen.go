@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "cloudwatch", Signs: "monitoring", Policy: "cloudwatch", Protocols: []protocol.Protocol{protocol.AWSQuery, protocol.JSON10, protocol.CBOR},
 	Version: "2010-08-01", Namespace: "http://monitoring.amazonaws.com/doc/2010-08-01/", Target: "GraniteServiceVersion20100801", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidParameterValue",
+	Invalid:   "InvalidParameterValue",
+	Sensitive: map[string][]string{},
 	Classes: map[string]string{
 		"InternalServiceError":        "InternalServiceFault",
 		"InvalidFormat":               "InvalidFormatFault",

@@ -15,7 +15,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RollbackPossible = d.Bool(k)
 		case "implementationEfforts":
 			v.ImplementationEfforts = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesImplementationEffort); e != nil {
 					v.ImplementationEfforts = append(v.ImplementationEfforts, *e)
 				}
@@ -23,7 +23,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ImplementationEfforts), 1, 100)
 		case "accountIds":
 			v.AccountIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AccountIds = append(v.AccountIds, *e)
 				}
@@ -31,7 +31,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.AccountIds), 1, 100)
 		case "regions":
 			v.Regions = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Regions = append(v.Regions, *e)
 				}
@@ -39,7 +39,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Regions), 1, 100)
 		case "resourceTypes":
 			v.ResourceTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesResourceType); e != nil {
 					v.ResourceTypes = append(v.ResourceTypes, *e)
 				}
@@ -47,7 +47,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceTypes), 1, 100)
 		case "actionTypes":
 			v.ActionTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesActionType); e != nil {
 					v.ActionTypes = append(v.ActionTypes, *e)
 				}
@@ -55,7 +55,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ActionTypes), 1, 100)
 		case "tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -63,7 +63,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Tags), 1, 100)
 		case "resourceIds":
 			v.ResourceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceIds = append(v.ResourceIds, *e)
 				}
@@ -71,7 +71,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceIds), 1, 100)
 		case "resourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -79,7 +79,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceArns), 1, 100)
 		case "recommendationIds":
 			v.RecommendationIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RecommendationIds = append(v.RecommendationIds, *e)
 				}
@@ -107,7 +107,7 @@ func (v *ListRecommendationSummariesRequest) DecodeQuery(d *query.Decoder, n *qu
 			d.InRange(k, v.MaxResults, 0, 1000)
 		case "metrics":
 			v.Metrics = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesSummaryMetrics); e != nil {
 					v.Metrics = append(v.Metrics, *e)
 				}

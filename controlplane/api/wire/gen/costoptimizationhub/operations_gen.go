@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "costoptimizationhub", Signs: "cost-optimization-hub", Policy: "cost-optimization-hub", Protocols: []protocol.Protocol{protocol.JSON10},
 	Version: "2022-07-26", Namespace: "", Target: "CostOptimizationHubService", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

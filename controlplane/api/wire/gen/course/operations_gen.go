@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "course", Signs: "course", Policy: "course", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2026-12-28", Namespace: "", Target: "MicaCourse", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -14,7 +14,7 @@ func (v *Action) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Name, 0, 120)
 		case "CrossRegionCopy":
 			v.CrossRegionCopy = []*CrossRegionCopyAction{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CrossRegionCopyAction)
 				e.DecodeQuery(d, k)
 				v.CrossRegionCopy = append(v.CrossRegionCopy, e)
@@ -126,7 +126,7 @@ func (v *CreateRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.IntervalUnit = d.Enum(k, valuesIntervalUnitValues)
 		case "Times":
 			v.Times = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Times = append(v.Times, *e)
 				}
@@ -137,7 +137,7 @@ func (v *CreateRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.CronExpression, 17, 106)
 		case "Scripts":
 			v.Scripts = []*Script{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Script)
 				e.DecodeQuery(d, k)
 				v.Scripts = append(v.Scripts, e)
@@ -312,7 +312,7 @@ func (v *EventParameters) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.EventType = d.Enum(k, valuesEventTypeValues)
 		case "SnapshotOwner":
 			v.SnapshotOwner = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SnapshotOwner = append(v.SnapshotOwner, *e)
 				}
@@ -357,7 +357,7 @@ func (v *Exclusions) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ExcludeBootVolumes = d.Bool(k)
 		case "ExcludeVolumeTypes":
 			v.ExcludeVolumeTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ExcludeVolumeTypes = append(v.ExcludeVolumeTypes, *e)
 				}
@@ -365,7 +365,7 @@ func (v *Exclusions) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ExcludeVolumeTypes), 0, 6)
 		case "ExcludeTags":
 			v.ExcludeTags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.ExcludeTags = append(v.ExcludeTags, e)
@@ -392,7 +392,7 @@ func (v *FastRestoreRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.IntervalUnit = d.Enum(k, valuesRetentionIntervalUnitValues)
 		case "AvailabilityZones":
 			v.AvailabilityZones = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZones = append(v.AvailabilityZones, *e)
 				}
@@ -400,7 +400,7 @@ func (v *FastRestoreRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.AvailabilityZones), 1, 10)
 		case "AvailabilityZoneIds":
 			v.AvailabilityZoneIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.AvailabilityZoneIds = append(v.AvailabilityZoneIds, *e)
 				}
@@ -419,7 +419,7 @@ func (v *GetLifecyclePoliciesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 		switch k.Name {
 		case "policyIds":
 			v.PolicyIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.PolicyIds = append(v.PolicyIds, *e)
 				}
@@ -428,7 +428,7 @@ func (v *GetLifecyclePoliciesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.State = d.Enum(k, valuesGettablePolicyStateValues)
 		case "resourceTypes":
 			v.ResourceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesResourceTypeValues); e != nil {
 					v.ResourceTypes = append(v.ResourceTypes, *e)
 				}
@@ -436,7 +436,7 @@ func (v *GetLifecyclePoliciesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Count(k, len(v.ResourceTypes), 1, 1)
 		case "targetTags":
 			v.TargetTags = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TargetTags = append(v.TargetTags, *e)
 				}
@@ -444,7 +444,7 @@ func (v *GetLifecyclePoliciesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Count(k, len(v.TargetTags), 1, 50)
 		case "tagsToAdd":
 			v.TagsToAdd = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagsToAdd = append(v.TagsToAdd, *e)
 				}
@@ -499,7 +499,7 @@ func (v *Parameters) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NoReboot = d.Bool(k)
 		case "ExcludeDataVolumeTags":
 			v.ExcludeDataVolumeTags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.ExcludeDataVolumeTags = append(v.ExcludeDataVolumeTags, e)
@@ -520,7 +520,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.PolicyType = d.Enum(k, valuesPolicyTypeValues)
 		case "ResourceTypes":
 			v.ResourceTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesResourceTypeValues); e != nil {
 					v.ResourceTypes = append(v.ResourceTypes, *e)
 				}
@@ -528,7 +528,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceTypes), 1, 1)
 		case "ResourceLocations":
 			v.ResourceLocations = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesResourceLocationValues); e != nil {
 					v.ResourceLocations = append(v.ResourceLocations, *e)
 				}
@@ -536,7 +536,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceLocations), 1, 1)
 		case "TargetTags":
 			v.TargetTags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TargetTags = append(v.TargetTags, e)
@@ -544,7 +544,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.TargetTags), 1, 50)
 		case "Schedules":
 			v.Schedules = []*Schedule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Schedule)
 				e.DecodeQuery(d, k)
 				v.Schedules = append(v.Schedules, e)
@@ -560,7 +560,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "Actions":
 			v.Actions = []*Action{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Action)
 				e.DecodeQuery(d, k)
 				v.Actions = append(v.Actions, e)
@@ -580,7 +580,7 @@ func (v *PolicyDetails) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.CopyTags = d.Bool(k)
 		case "CrossRegionCopyTargets":
 			v.CrossRegionCopyTargets = []*CrossRegionCopyTarget{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CrossRegionCopyTarget)
 				e.DecodeQuery(d, k)
 				v.CrossRegionCopyTargets = append(v.CrossRegionCopyTargets, e)
@@ -648,7 +648,7 @@ func (v *Schedule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.CopyTags = d.Bool(k)
 		case "TagsToAdd":
 			v.TagsToAdd = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TagsToAdd = append(v.TagsToAdd, e)
@@ -656,7 +656,7 @@ func (v *Schedule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.TagsToAdd), 0, 45)
 		case "VariableTags":
 			v.VariableTags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.VariableTags = append(v.VariableTags, e)
@@ -676,7 +676,7 @@ func (v *Schedule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "CrossRegionCopyRules":
 			v.CrossRegionCopyRules = []*CrossRegionCopyRule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CrossRegionCopyRule)
 				e.DecodeQuery(d, k)
 				v.CrossRegionCopyRules = append(v.CrossRegionCopyRules, e)
@@ -684,7 +684,7 @@ func (v *Schedule) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.CrossRegionCopyRules), 0, 3)
 		case "ShareRules":
 			v.ShareRules = []*ShareRule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ShareRule)
 				e.DecodeQuery(d, k)
 				v.ShareRules = append(v.ShareRules, e)
@@ -711,7 +711,7 @@ func (v *Script) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Stages":
 			v.Stages = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesStageValues); e != nil {
 					v.Stages = append(v.Stages, *e)
 				}
@@ -744,7 +744,7 @@ func (v *ShareRule) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TargetAccounts":
 			v.TargetAccounts = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TargetAccounts = append(v.TargetAccounts, *e)
 				}
@@ -814,7 +814,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 0, 2048)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

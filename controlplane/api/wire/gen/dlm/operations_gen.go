@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "dlm", Signs: "dlm", Policy: "dlm", Protocols: []protocol.Protocol{protocol.RESTJSON},
 	Version: "2018-01-12", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidRequestException",
+	Invalid:   "InvalidRequestException",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "CreateLifecyclePolicy", Method: "POST", Path: "/policies", Status: 200},
 		{Action: "DeleteLifecyclePolicy", Method: "DELETE", Path: "/policies/{policyId}", Status: 200},

@@ -155,7 +155,7 @@ func (v *StartSnapshotRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ParentSnapshotId, 1, 64)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)

@@ -10,6 +10,10 @@ var Service = &protocol.Service{
 	Version: "2019-11-02", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
+	Sensitive: map[string][]string{
+		"StartSnapshot":    {"KmsKeyArn"},
+		"PutSnapshotBlock": {"BlockData"},
+	},
 	Routes: []protocol.Route{
 		{Action: "CompleteSnapshot", Method: "POST", Path: "/snapshots/completion/{snapshotId}", Status: 202, Headers: []string{"x-amz-ChangedBlocksCount", "x-amz-Checksum", "x-amz-Checksum-Algorithm", "x-amz-Checksum-Aggregation-Method"}},
 		{Action: "GetSnapshotBlock", Method: "GET", Path: "/snapshots/{snapshotId}/blocks/{blockIndex}", Status: 200},

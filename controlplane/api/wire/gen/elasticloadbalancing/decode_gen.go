@@ -50,7 +50,7 @@ func (v *AddListenerCertificatesInput) DecodeQuery(d *query.Decoder, n *query.No
 			v.ListenerArn = d.Text(k)
 		case "Certificates":
 			v.Certificates = []*Certificate{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Certificate)
 				e.DecodeQuery(d, k)
 				v.Certificates = append(v.Certificates, e)
@@ -70,14 +70,14 @@ func (v *AddTagsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
 			}
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -122,28 +122,28 @@ func (v *CreateListenerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.SslPolicy = d.Text(k)
 		case "Certificates":
 			v.Certificates = []*Certificate{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Certificate)
 				e.DecodeQuery(d, k)
 				v.Certificates = append(v.Certificates, e)
 			}
 		case "DefaultActions":
 			v.DefaultActions = []*Action{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Action)
 				e.DecodeQuery(d, k)
 				v.DefaultActions = append(v.DefaultActions, e)
 			}
 		case "AlpnPolicy":
 			v.AlpnPolicy = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlpnPolicy = append(v.AlpnPolicy, *e)
 				}
 			}
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -170,21 +170,21 @@ func (v *CreateLoadBalancerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Name = d.Text(k)
 		case "Subnets":
 			v.Subnets = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Subnets = append(v.Subnets, *e)
 				}
 			}
 		case "SubnetMappings":
 			v.SubnetMappings = []*SubnetMapping{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(SubnetMapping)
 				e.DecodeQuery(d, k)
 				v.SubnetMappings = append(v.SubnetMappings, e)
 			}
 		case "SecurityGroups":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -193,7 +193,7 @@ func (v *CreateLoadBalancerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Scheme = d.Enum(k, valuesLoadBalancerSchemeEnum)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -225,7 +225,7 @@ func (v *CreateRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ListenerArn = d.Text(k)
 		case "Conditions":
 			v.Conditions = []*RuleCondition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RuleCondition)
 				e.DecodeQuery(d, k)
 				v.Conditions = append(v.Conditions, e)
@@ -235,14 +235,14 @@ func (v *CreateRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.Priority, 1, 50000)
 		case "Actions":
 			v.Actions = []*Action{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Action)
 				e.DecodeQuery(d, k)
 				v.Actions = append(v.Actions, e)
 			}
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -250,7 +250,7 @@ func (v *CreateRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Tags), 1, 2147483647)
 		case "Transforms":
 			v.Transforms = []*RuleTransform{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RuleTransform)
 				e.DecodeQuery(d, k)
 				v.Transforms = append(v.Transforms, e)
@@ -310,7 +310,7 @@ func (v *CreateTargetGroupInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.TargetType = d.Enum(k, valuesTargetTypeEnum)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -343,7 +343,7 @@ func (v *CreateTrustStoreInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.CaCertificatesBundleS3ObjectVersion = d.Text(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -437,7 +437,7 @@ func (v *DeregisterTargetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.TargetGroupArn = d.Text(k)
 		case "Targets":
 			v.Targets = []*TargetDescription{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetDescription)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
@@ -522,7 +522,7 @@ func (v *DescribeListenersInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LoadBalancerArn = d.Text(k)
 		case "ListenerArns":
 			v.ListenerArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ListenerArns = append(v.ListenerArns, *e)
 				}
@@ -559,14 +559,14 @@ func (v *DescribeLoadBalancersInput) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "LoadBalancerArns":
 			v.LoadBalancerArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LoadBalancerArns = append(v.LoadBalancerArns, *e)
 				}
 			}
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -591,7 +591,7 @@ func (v *DescribeRulesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ListenerArn = d.Text(k)
 		case "RuleArns":
 			v.RuleArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RuleArns = append(v.RuleArns, *e)
 				}
@@ -614,7 +614,7 @@ func (v *DescribeSSLPoliciesInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -639,7 +639,7 @@ func (v *DescribeTagsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -674,14 +674,14 @@ func (v *DescribeTargetGroupsInput) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.LoadBalancerArn = d.Text(k)
 		case "TargetGroupArns":
 			v.TargetGroupArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TargetGroupArns = append(v.TargetGroupArns, *e)
 				}
 			}
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -706,14 +706,14 @@ func (v *DescribeTargetHealthInput) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.TargetGroupArn = d.Text(k)
 		case "Targets":
 			v.Targets = []*TargetDescription{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetDescription)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
 			}
 		case "Include":
 			v.Include = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesDescribeTargetHealthInputIncludeEnum); e != nil {
 					v.Include = append(v.Include, *e)
 				}
@@ -751,14 +751,14 @@ func (v *DescribeTrustStoresInput) DecodeQuery(d *query.Decoder, n *query.Node) 
 		switch k.Name {
 		case "TrustStoreArns":
 			v.TrustStoreArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TrustStoreArns = append(v.TrustStoreArns, *e)
 				}
 			}
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -801,7 +801,7 @@ func (v *ForwardActionConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TargetGroups":
 			v.TargetGroups = []*TargetGroupTuple{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetGroupTuple)
 				e.DecodeQuery(d, k)
 				v.TargetGroups = append(v.TargetGroups, e)
@@ -823,14 +823,14 @@ func (v *HostHeaderConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "RegexValues":
 			v.RegexValues = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RegexValues = append(v.RegexValues, *e)
 				}
@@ -848,7 +848,7 @@ func (v *HostHeaderRewriteConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Rewrites":
 			v.Rewrites = []*RewriteConfig{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RewriteConfig)
 				e.DecodeQuery(d, k)
 				v.Rewrites = append(v.Rewrites, e)
@@ -868,14 +868,14 @@ func (v *HttpHeaderConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.HttpHeaderName = d.Text(k)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "RegexValues":
 			v.RegexValues = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RegexValues = append(v.RegexValues, *e)
 				}
@@ -893,7 +893,7 @@ func (v *HttpRequestMethodConditionConfig) DecodeQuery(d *query.Decoder, n *quer
 		switch k.Name {
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -961,7 +961,7 @@ func (v *ModifyListenerAttributesRequest) DecodeQuery(d *query.Decoder, n *query
 			v.ListenerArn = d.Text(k)
 		case "Attributes":
 			v.Attributes = []*ListenerAttribute{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ListenerAttribute)
 				e.DecodeQuery(d, k)
 				v.Attributes = append(v.Attributes, e)
@@ -990,21 +990,21 @@ func (v *ModifyListenerInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.SslPolicy = d.Text(k)
 		case "Certificates":
 			v.Certificates = []*Certificate{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Certificate)
 				e.DecodeQuery(d, k)
 				v.Certificates = append(v.Certificates, e)
 			}
 		case "DefaultActions":
 			v.DefaultActions = []*Action{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Action)
 				e.DecodeQuery(d, k)
 				v.DefaultActions = append(v.DefaultActions, e)
 			}
 		case "AlpnPolicy":
 			v.AlpnPolicy = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AlpnPolicy = append(v.AlpnPolicy, *e)
 				}
@@ -1029,7 +1029,7 @@ func (v *ModifyLoadBalancerAttributesInput) DecodeQuery(d *query.Decoder, n *que
 			v.LoadBalancerArn = d.Text(k)
 		case "Attributes":
 			v.Attributes = []*LoadBalancerAttribute{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(LoadBalancerAttribute)
 				e.DecodeQuery(d, k)
 				v.Attributes = append(v.Attributes, e)
@@ -1052,21 +1052,21 @@ func (v *ModifyRuleInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.RuleArn = d.Text(k)
 		case "Conditions":
 			v.Conditions = []*RuleCondition{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RuleCondition)
 				e.DecodeQuery(d, k)
 				v.Conditions = append(v.Conditions, e)
 			}
 		case "Actions":
 			v.Actions = []*Action{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Action)
 				e.DecodeQuery(d, k)
 				v.Actions = append(v.Actions, e)
 			}
 		case "Transforms":
 			v.Transforms = []*RuleTransform{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RuleTransform)
 				e.DecodeQuery(d, k)
 				v.Transforms = append(v.Transforms, e)
@@ -1089,7 +1089,7 @@ func (v *ModifyTargetGroupAttributesInput) DecodeQuery(d *query.Decoder, n *quer
 			v.TargetGroupArn = d.Text(k)
 		case "Attributes":
 			v.Attributes = []*TargetGroupAttribute{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetGroupAttribute)
 				e.DecodeQuery(d, k)
 				v.Attributes = append(v.Attributes, e)
@@ -1191,14 +1191,14 @@ func (v *PathPatternConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
 			}
 		case "RegexValues":
 			v.RegexValues = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RegexValues = append(v.RegexValues, *e)
 				}
@@ -1216,7 +1216,7 @@ func (v *QueryStringConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "Values":
 			v.Values = []*QueryStringKeyValuePair{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(QueryStringKeyValuePair)
 				e.DecodeQuery(d, k)
 				v.Values = append(v.Values, e)
@@ -1278,7 +1278,7 @@ func (v *RegisterTargetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.TargetGroupArn = d.Text(k)
 		case "Targets":
 			v.Targets = []*TargetDescription{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TargetDescription)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
@@ -1300,7 +1300,7 @@ func (v *RemoveListenerCertificatesInput) DecodeQuery(d *query.Decoder, n *query
 			v.ListenerArn = d.Text(k)
 		case "Certificates":
 			v.Certificates = []*Certificate{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Certificate)
 				e.DecodeQuery(d, k)
 				v.Certificates = append(v.Certificates, e)
@@ -1320,14 +1320,14 @@ func (v *RemoveTagsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
 			}
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -1367,7 +1367,7 @@ func (v *RuleCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Field, 0, 64)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1398,7 +1398,7 @@ func (v *RuleCondition) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "RegexValues":
 			v.RegexValues = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.RegexValues = append(v.RegexValues, *e)
 				}
@@ -1471,7 +1471,7 @@ func (v *SetRulePrioritiesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "RulePriorities":
 			v.RulePriorities = []*RulePriorityPair{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RulePriorityPair)
 				e.DecodeQuery(d, k)
 				v.RulePriorities = append(v.RulePriorities, e)
@@ -1492,7 +1492,7 @@ func (v *SetSecurityGroupsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LoadBalancerArn = d.Text(k)
 		case "SecurityGroups":
 			v.SecurityGroups = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.SecurityGroups = append(v.SecurityGroups, *e)
 				}
@@ -1516,14 +1516,14 @@ func (v *SetSubnetsInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.LoadBalancerArn = d.Text(k)
 		case "Subnets":
 			v.Subnets = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Subnets = append(v.Subnets, *e)
 				}
 			}
 		case "SubnetMappings":
 			v.SubnetMappings = []*SubnetMapping{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(SubnetMapping)
 				e.DecodeQuery(d, k)
 				v.SubnetMappings = append(v.SubnetMappings, e)
@@ -1546,7 +1546,7 @@ func (v *SourceIpConditionConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1672,7 +1672,7 @@ func (v *UrlRewriteConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Rewrites":
 			v.Rewrites = []*RewriteConfig{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(RewriteConfig)
 				e.DecodeQuery(d, k)
 				v.Rewrites = append(v.Rewrites, e)

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "elasticloadbalancing", Signs: "elasticloadbalancing", Policy: "elasticloadbalancing", Protocols: []protocol.Protocol{protocol.AWSQuery},
 	Version: "2015-12-01", Namespace: "http://elasticloadbalancing.amazonaws.com/doc/2015-12-01/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationError",
+	Invalid:   "ValidationError",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -221,7 +221,7 @@ func (v *PutEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Entries":
 			v.Entries = []*PutEventsRequestEntry{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PutEventsRequestEntry)
 				e.DecodeQuery(d, k)
 				v.Entries = append(v.Entries, e)
@@ -247,7 +247,7 @@ func (v *PutEventsRequestEntry) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Source = d.Text(k)
 		case "Resources":
 			v.Resources = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Resources = append(v.Resources, *e)
 				}
@@ -292,7 +292,7 @@ func (v *PutRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.RoleArn, 1, 1600)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -320,7 +320,7 @@ func (v *PutTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.EventBusName, 1, 1600)
 		case "Targets":
 			v.Targets = []*Target{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Target)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
@@ -347,7 +347,7 @@ func (v *RemoveTargetsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.EventBusName, 1, 1600)
 		case "Ids":
 			v.Ids = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Ids = append(v.Ids, *e)
 				}
@@ -409,7 +409,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1600)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -508,7 +508,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1600)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

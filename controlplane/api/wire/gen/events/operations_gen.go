@@ -10,6 +10,9 @@ var Service = &protocol.Service{
 	Version: "2015-10-07", Namespace: "", Target: "AWSEvents", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
+	Sensitive: map[string][]string{
+		"PutTargets": {"GraphQLOperation", "Sql", "Sqls"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

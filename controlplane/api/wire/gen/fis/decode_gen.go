@@ -31,7 +31,7 @@ func (v *CreateExperimentTemplateActionInput) DecodeQuery(d *query.Decoder, n *q
 			}
 		case "startAfter":
 			v.StartAfter = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.StartAfter = append(v.StartAfter, *e)
 				}
@@ -91,7 +91,7 @@ func (v *CreateExperimentTemplateRequest) DecodeQuery(d *query.Decoder, n *query
 			d.Length(k, v.Description, 0, 512)
 		case "stopConditions":
 			v.StopConditions = []*CreateExperimentTemplateStopConditionInput{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(CreateExperimentTemplateStopConditionInput)
 				e.DecodeQuery(d, k)
 				v.StopConditions = append(v.StopConditions, e)
@@ -170,7 +170,7 @@ func (v *CreateExperimentTemplateTargetInput) DecodeQuery(d *query.Decoder, n *q
 			d.Length(k, v.ResourceType, 0, 128)
 		case "resourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -186,7 +186,7 @@ func (v *CreateExperimentTemplateTargetInput) DecodeQuery(d *query.Decoder, n *q
 			d.Count(k, len(v.ResourceTags), -9223372036854775808, 50)
 		case "filters":
 			v.Filters = []*ExperimentTemplateTargetInputFilter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ExperimentTemplateTargetInputFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -249,7 +249,7 @@ func (v *ExperimentTemplateTargetInputFilter) DecodeQuery(d *query.Decoder, n *q
 			d.Length(k, v.Path, 0, 256)
 		case "values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -525,7 +525,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 20, 2048)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -564,7 +564,7 @@ func (v *UpdateExperimentTemplateActionInputItem) DecodeQuery(d *query.Decoder, 
 			}
 		case "startAfter":
 			v.StartAfter = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.StartAfter = append(v.StartAfter, *e)
 				}
@@ -620,7 +620,7 @@ func (v *UpdateExperimentTemplateRequest) DecodeQuery(d *query.Decoder, n *query
 			d.Length(k, v.Description, 0, 512)
 		case "stopConditions":
 			v.StopConditions = []*UpdateExperimentTemplateStopConditionInput{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(UpdateExperimentTemplateStopConditionInput)
 				e.DecodeQuery(d, k)
 				v.StopConditions = append(v.StopConditions, e)
@@ -687,7 +687,7 @@ func (v *UpdateExperimentTemplateTargetInput) DecodeQuery(d *query.Decoder, n *q
 			d.Length(k, v.ResourceType, 0, 128)
 		case "resourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -703,7 +703,7 @@ func (v *UpdateExperimentTemplateTargetInput) DecodeQuery(d *query.Decoder, n *q
 			d.Count(k, len(v.ResourceTags), -9223372036854775808, 50)
 		case "filters":
 			v.Filters = []*ExperimentTemplateTargetInputFilter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ExperimentTemplateTargetInputFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)

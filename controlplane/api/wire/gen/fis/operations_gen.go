@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "fis", Signs: "fis", Policy: "fis", Protocols: []protocol.Protocol{protocol.RESTJSON},
 	Version: "2020-12-01", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "CreateExperimentTemplate", Method: "POST", Path: "/experimentTemplates", Status: 200},
 		{Action: "CreateTargetAccountConfiguration", Method: "POST", Path: "/experimentTemplates/{id}/targetAccountConfigurations/{accountId}", Status: 200},

@@ -147,7 +147,7 @@ func (v *ContextEntry) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ContextKeyName, 5, 256)
 		case "ContextKeyValues":
 			v.ContextKeyValues = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ContextKeyValues = append(v.ContextKeyValues, *e)
 				}
@@ -220,7 +220,7 @@ func (v *CreateInstanceProfileRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.Length(k, v.Path, 1, 512)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -263,21 +263,21 @@ func (v *CreateOpenIDConnectProviderRequest) DecodeQuery(d *query.Decoder, n *qu
 			d.Length(k, v.Url, 1, 255)
 		case "ClientIDList":
 			v.ClientIDList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ClientIDList = append(v.ClientIDList, *e)
 				}
 			}
 		case "ThumbprintList":
 			v.ThumbprintList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ThumbprintList = append(v.ThumbprintList, *e)
 				}
 			}
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -309,7 +309,7 @@ func (v *CreatePolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Description, 0, 1000)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -369,7 +369,7 @@ func (v *CreateRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.PermissionsBoundary, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -420,7 +420,7 @@ func (v *CreateUserRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.PermissionsBoundary, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -446,7 +446,7 @@ func (v *CreateVirtualMFADeviceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			d.Length(k, v.VirtualMFADeviceName, 1, 2147483647)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -867,7 +867,7 @@ func (v *GetAccountAuthorizationDetailsRequest) DecodeQuery(d *query.Decoder, n 
 		switch k.Name {
 		case "Filter":
 			v.Filter = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesEntityType); e != nil {
 					v.Filter = append(v.Filter, *e)
 				}
@@ -913,7 +913,7 @@ func (v *GetContextKeysForCustomPolicyRequest) DecodeQuery(d *query.Decoder, n *
 		switch k.Name {
 		case "PolicyInputList":
 			v.PolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyInputList = append(v.PolicyInputList, *e)
 				}
@@ -935,7 +935,7 @@ func (v *GetContextKeysForPrincipalPolicyRequest) DecodeQuery(d *query.Decoder, 
 			d.Length(k, v.PolicySourceArn, 20, 2048)
 		case "PolicyInputList":
 			v.PolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyInputList = append(v.PolicyInputList, *e)
 				}
@@ -1925,14 +1925,14 @@ func (v *SimulateCustomPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 		switch k.Name {
 		case "PolicyInputList":
 			v.PolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyInputList = append(v.PolicyInputList, *e)
 				}
 			}
 		case "PermissionsBoundaryPolicyInputList":
 			v.PermissionsBoundaryPolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PermissionsBoundaryPolicyInputList = append(v.PermissionsBoundaryPolicyInputList, *e)
 				}
@@ -1941,14 +1941,14 @@ func (v *SimulateCustomPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Refuse(k, "false", "0")
 		case "ActionNames":
 			v.ActionNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ActionNames = append(v.ActionNames, *e)
 				}
 			}
 		case "ResourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -1964,7 +1964,7 @@ func (v *SimulateCustomPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Length(k, v.CallerArn, 1, 2048)
 		case "ContextEntries":
 			v.ContextEntries = []*ContextEntry{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ContextEntry)
 				e.DecodeQuery(d, k)
 				v.ContextEntries = append(v.ContextEntries, e)
@@ -1996,14 +1996,14 @@ func (v *SimulatePrincipalPolicyRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.Length(k, v.PolicySourceArn, 20, 2048)
 		case "PolicyInputList":
 			v.PolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PolicyInputList = append(v.PolicyInputList, *e)
 				}
 			}
 		case "PermissionsBoundaryPolicyInputList":
 			v.PermissionsBoundaryPolicyInputList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.PermissionsBoundaryPolicyInputList = append(v.PermissionsBoundaryPolicyInputList, *e)
 				}
@@ -2012,14 +2012,14 @@ func (v *SimulatePrincipalPolicyRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.Refuse(k, "false", "0")
 		case "ActionNames":
 			v.ActionNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ActionNames = append(v.ActionNames, *e)
 				}
 			}
 		case "ResourceArns":
 			v.ResourceArns = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceArns = append(v.ResourceArns, *e)
 				}
@@ -2035,7 +2035,7 @@ func (v *SimulatePrincipalPolicyRequest) DecodeQuery(d *query.Decoder, n *query.
 			d.Length(k, v.CallerArn, 1, 2048)
 		case "ContextEntries":
 			v.ContextEntries = []*ContextEntry{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ContextEntry)
 				e.DecodeQuery(d, k)
 				v.ContextEntries = append(v.ContextEntries, e)
@@ -2086,7 +2086,7 @@ func (v *TagInstanceProfileRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Length(k, v.InstanceProfileName, 1, 128)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2110,7 +2110,7 @@ func (v *TagMFADeviceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SerialNumber, 9, 256)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2134,7 +2134,7 @@ func (v *TagOpenIDConnectProviderRequest) DecodeQuery(d *query.Decoder, n *query
 			d.Length(k, v.OpenIDConnectProviderArn, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2158,7 +2158,7 @@ func (v *TagPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.PolicyArn, 20, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2182,7 +2182,7 @@ func (v *TagRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.RoleName, 1, 64)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2206,7 +2206,7 @@ func (v *TagUserRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.UserName, 1, 128)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -2230,7 +2230,7 @@ func (v *UntagInstanceProfileRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Length(k, v.InstanceProfileName, 1, 128)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2254,7 +2254,7 @@ func (v *UntagMFADeviceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SerialNumber, 9, 256)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2278,7 +2278,7 @@ func (v *UntagOpenIDConnectProviderRequest) DecodeQuery(d *query.Decoder, n *que
 			d.Length(k, v.OpenIDConnectProviderArn, 20, 2048)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2302,7 +2302,7 @@ func (v *UntagPolicyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.PolicyArn, 20, 2048)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2326,7 +2326,7 @@ func (v *UntagRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.RoleName, 1, 64)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2350,7 +2350,7 @@ func (v *UntagUserRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.UserName, 1, 128)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -2487,7 +2487,7 @@ func (v *UpdateOpenIDConnectProviderThumbprintRequest) DecodeQuery(d *query.Deco
 			d.Length(k, v.OpenIDConnectProviderArn, 20, 2048)
 		case "ThumbprintList":
 			v.ThumbprintList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ThumbprintList = append(v.ThumbprintList, *e)
 				}

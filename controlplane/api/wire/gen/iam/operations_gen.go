@@ -13,6 +13,7 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"CreateServiceLinkedRole": "no service needs such a role",
 	},
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "instanceconnect", Signs: "ec2-instance-connect", Policy: "ec2-instance-connect", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2018-04-02", Namespace: "", Target: "AWSEC2InstanceConnectService", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidArgsException",
+	Invalid:   "InvalidArgsException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

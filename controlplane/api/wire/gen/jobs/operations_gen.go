@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "jobs", Signs: "jobs", Policy: "jobs", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2026-12-29", Namespace: "", Target: "MicaJobs", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -54,7 +54,7 @@ func (v *CreateGrantRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.RetiringPrincipal, 1, 256)
 		case "Operations":
 			v.Operations = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Enum(k, valuesGrantOperation); e != nil {
 					v.Operations = append(v.Operations, *e)
 				}
@@ -65,7 +65,7 @@ func (v *CreateGrantRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -115,7 +115,7 @@ func (v *CreateKeyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.BypassPolicyLockoutSafetyCheck = d.Bool(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -147,7 +147,7 @@ func (v *DecryptRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -198,7 +198,7 @@ func (v *DescribeKeyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.KeyId, 1, 2048)
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -293,7 +293,7 @@ func (v *EncryptRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			}
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -333,7 +333,7 @@ func (v *GenerateDataKeyRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.KeySpec = d.Enum(k, valuesDataKeySpec)
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -374,7 +374,7 @@ func (v *GenerateDataKeyWithoutPlaintextRequest) DecodeQuery(d *query.Decoder, n
 			d.InRange(k, v.NumberOfBytes, 1, 1024)
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -681,7 +681,7 @@ func (v *ReEncryptRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.DestinationEncryptionAlgorithm = d.Enum(k, valuesEncryptionAlgorithmSpec)
 		case "GrantTokens":
 			v.GrantTokens = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.GrantTokens = append(v.GrantTokens, *e)
 				}
@@ -819,7 +819,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.KeyId, 1, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -842,7 +842,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.KeyId, 1, 2048)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

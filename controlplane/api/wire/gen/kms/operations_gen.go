@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "kms", Signs: "kms", Policy: "kms", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2014-11-01", Namespace: "", Target: "TrentService", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

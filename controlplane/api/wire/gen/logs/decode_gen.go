@@ -201,7 +201,7 @@ func (v *DescribeLogGroupsRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.LogGroupClass = d.Enum(k, valuesLogGroupClass, "DELIVERY")
 		case "logGroupIdentifiers":
 			v.LogGroupIdentifiers = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LogGroupIdentifiers = append(v.LogGroupIdentifiers, *e)
 				}
@@ -375,7 +375,7 @@ func (v *FilterLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.LogGroupIdentifier, 1, 2048)
 		case "logStreamNames":
 			v.LogStreamNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LogStreamNames = append(v.LogStreamNames, *e)
 				}
@@ -544,7 +544,7 @@ func (v *PutLogEventsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.LogStreamName, 1, 512)
 		case "logEvents":
 			v.LogEvents = []*InputLogEvent{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(InputLogEvent)
 				e.DecodeQuery(d, k)
 				v.LogEvents = append(v.LogEvents, e)
@@ -600,7 +600,7 @@ func (v *PutMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.FilterPattern, 0, 1024)
 		case "metricTransformations":
 			v.MetricTransformations = []*MetricTransformation{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(MetricTransformation)
 				e.DecodeQuery(d, k)
 				v.MetricTransformations = append(v.MetricTransformations, e)
@@ -637,7 +637,7 @@ func (v *PutQueryDefinitionRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Length(k, v.QueryDefinitionId, 1, 256)
 		case "logGroupNames":
 			v.LogGroupNames = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LogGroupNames = append(v.LogGroupNames, *e)
 				}
@@ -772,7 +772,7 @@ func (v *TestMetricFilterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.FilterPattern, 0, 1024)
 		case "logEventMessages":
 			v.LogEventMessages = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.LogEventMessages = append(v.LogEventMessages, *e)
 				}
@@ -796,7 +796,7 @@ func (v *UntagLogGroupRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.LogGroupName, 1, 512)
 		case "tags":
 			v.Tags = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Tags = append(v.Tags, *e)
 				}
@@ -820,7 +820,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 1, 1011)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

@@ -13,6 +13,7 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"PutQueryDefinition": "Mica has no Logs Insights to run the query",
 	},
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -17,7 +17,7 @@ func (v *CreateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Description = d.Text(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -27,7 +27,7 @@ func (v *CreateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "ResourceTags":
 			v.ResourceTags = []*ResourceTag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ResourceTag)
 				e.DecodeQuery(d, k)
 				v.ResourceTags = append(v.ResourceTags, e)
@@ -89,7 +89,7 @@ func (v *ListRulesRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "ResourceTags":
 			v.ResourceTags = []*ResourceTag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ResourceTag)
 				e.DecodeQuery(d, k)
 				v.ResourceTags = append(v.ResourceTags, e)
@@ -219,7 +219,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 0, 1011)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -275,7 +275,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 0, 1011)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -306,7 +306,7 @@ func (v *UpdateRuleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceType = d.Enum(k, valuesResourceType)
 		case "ResourceTags":
 			v.ResourceTags = []*ResourceTag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ResourceTag)
 				e.DecodeQuery(d, k)
 				v.ResourceTags = append(v.ResourceTags, e)

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "rbin", Signs: "rbin", Policy: "rbin", Protocols: []protocol.Protocol{protocol.RESTJSON},
 	Version: "2021-06-15", Namespace: "", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "CreateRule", Method: "POST", Path: "/rules", Status: 201},
 		{Action: "DeleteRule", Method: "DELETE", Path: "/rules/{identifier}", Status: 204},

@@ -96,7 +96,7 @@ func (v *ChangeBatch) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Comment, 0, 256)
 		case "Changes":
 			v.Changes = []*Change{}
-			for _, k := range d.Items(k, "Change") {
+			for k := range d.Items(k, "Change") {
 				e := new(Change)
 				e.DecodeQuery(d, k)
 				v.Changes = append(v.Changes, e)
@@ -141,7 +141,7 @@ func (v *ChangeTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.Length(k, v.ResourceId, 0, 64)
 		case "AddTags":
 			v.AddTags = []*Tag{}
-			for _, k := range d.Items(k, "Tag") {
+			for k := range d.Items(k, "Tag") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.AddTags = append(v.AddTags, e)
@@ -149,7 +149,7 @@ func (v *ChangeTagsForResourceRequest) DecodeQuery(d *query.Decoder, n *query.No
 			d.Count(k, len(v.AddTags), 1, 10)
 		case "RemoveTagKeys":
 			v.RemoveTagKeys = []string{}
-			for _, k := range d.Items(k, "Key") {
+			for k := range d.Items(k, "Key") {
 				if e := d.Text(k); e != nil {
 					v.RemoveTagKeys = append(v.RemoveTagKeys, *e)
 				}
@@ -617,7 +617,7 @@ func (v *HealthCheckConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.HealthThreshold, 0, 256)
 		case "ChildHealthChecks":
 			v.ChildHealthChecks = []string{}
-			for _, k := range d.Items(k, "ChildHealthCheck") {
+			for k := range d.Items(k, "ChildHealthCheck") {
 				if e := d.Text(k); e != nil {
 					v.ChildHealthChecks = append(v.ChildHealthChecks, *e)
 				}
@@ -627,7 +627,7 @@ func (v *HealthCheckConfig) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.EnableSNI = d.Bool(k)
 		case "Regions":
 			v.Regions = []string{}
-			for _, k := range d.Items(k, "Region") {
+			for k := range d.Items(k, "Region") {
 				if e := d.Enum(k, valuesHealthCheckRegion); e != nil {
 					v.Regions = append(v.Regions, *e)
 				}
@@ -831,7 +831,7 @@ func (v *ListTagsForResourcesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			v.ResourceType = d.Enum(k, valuesTagResourceType)
 		case "ResourceIds":
 			v.ResourceIds = []string{}
-			for _, k := range d.Items(k, "ResourceId") {
+			for k := range d.Items(k, "ResourceId") {
 				if e := d.Text(k); e != nil {
 					v.ResourceIds = append(v.ResourceIds, *e)
 				}
@@ -912,7 +912,7 @@ func (v *ResourceRecordSet) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.TTL, 0, 2147483647)
 		case "ResourceRecords":
 			v.ResourceRecords = []*ResourceRecord{}
-			for _, k := range d.Items(k, "ResourceRecord") {
+			for k := range d.Items(k, "ResourceRecord") {
 				e := new(ResourceRecord)
 				e.DecodeQuery(d, k)
 				v.ResourceRecords = append(v.ResourceRecords, e)
@@ -1027,7 +1027,7 @@ func (v *UpdateHealthCheckRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.InRange(k, v.HealthThreshold, 0, 256)
 		case "ChildHealthChecks":
 			v.ChildHealthChecks = []string{}
-			for _, k := range d.Items(k, "ChildHealthCheck") {
+			for k := range d.Items(k, "ChildHealthCheck") {
 				if e := d.Text(k); e != nil {
 					v.ChildHealthChecks = append(v.ChildHealthChecks, *e)
 				}
@@ -1037,7 +1037,7 @@ func (v *UpdateHealthCheckRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.EnableSNI = d.Bool(k)
 		case "Regions":
 			v.Regions = []string{}
-			for _, k := range d.Items(k, "Region") {
+			for k := range d.Items(k, "Region") {
 				if e := d.Enum(k, valuesHealthCheckRegion); e != nil {
 					v.Regions = append(v.Regions, *e)
 				}
@@ -1051,7 +1051,7 @@ func (v *UpdateHealthCheckRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.InsufficientDataHealthStatus = d.Enum(k, valuesInsufficientDataHealthStatus)
 		case "ResetElements":
 			v.ResetElements = []string{}
-			for _, k := range d.Items(k, "ResettableElementName") {
+			for k := range d.Items(k, "ResettableElementName") {
 				if e := d.Enum(k, valuesResettableElementName); e != nil {
 					v.ResetElements = append(v.ResetElements, *e)
 				}

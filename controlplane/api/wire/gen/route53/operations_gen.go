@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "route53", Signs: "route53", Policy: "route53", Protocols: []protocol.Protocol{protocol.RESTXML},
 	Version: "2013-04-01", Namespace: "https://route53.amazonaws.com/doc/2013-04-01/", Target: "", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidInput",
+	Invalid:   "InvalidInput",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "ActivateKeySigningKey", Method: "POST", Path: "/2013-04-01/keysigningkey/{HostedZoneId}/{Name}/activate", Status: 200},
 		{Action: "AssociateVPCWithHostedZone", Method: "POST", Path: "/2013-04-01/hostedzone/{Id}/associatevpc", Status: 200, Root: "AssociateVPCWithHostedZoneRequest"},

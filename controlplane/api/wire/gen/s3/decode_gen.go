@@ -24,7 +24,7 @@ func (v *BlockedEncryptionTypes) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "EncryptionType":
 			v.EncryptionType = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesEncryptionType); e != nil {
 					v.EncryptionType = append(v.EncryptionType, *e)
 				}
@@ -42,7 +42,7 @@ func (v *BucketLifecycleConfiguration) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "Rule":
 			v.Rules = []*LifecycleRule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(LifecycleRule)
 				e.DecodeQuery(d, k)
 				v.Rules = append(v.Rules, e)
@@ -67,7 +67,7 @@ func (v *CreateBucketConfiguration) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Refuse(k, "false", "0")
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "Tag") {
+			for k := range d.Items(k, "Tag") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -596,7 +596,7 @@ func (v *LifecycleRuleAndOperator) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.Prefix = d.Text(k)
 		case "Tag":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -678,7 +678,7 @@ func (v *OwnershipControls) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Rule":
 			v.Rules = []*OwnershipControlsRule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(OwnershipControlsRule)
 				e.DecodeQuery(d, k)
 				v.Rules = append(v.Rules, e)
@@ -958,7 +958,7 @@ func (v *ServerSideEncryptionConfiguration) DecodeQuery(d *query.Decoder, n *que
 		switch k.Name {
 		case "Rule":
 			v.Rules = []*ServerSideEncryptionRule{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(ServerSideEncryptionRule)
 				e.DecodeQuery(d, k)
 				v.Rules = append(v.Rules, e)
@@ -1015,7 +1015,7 @@ func (v *Tagging) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "TagSet":
 			v.TagSet = []*Tag{}
-			for _, k := range d.Items(k, "Tag") {
+			for k := range d.Items(k, "Tag") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.TagSet = append(v.TagSet, e)

@@ -13,6 +13,9 @@ var Service = &protocol.Service{
 	StoresOnly: map[string]string{
 		"PutBucketAcl": "only private and log-delivery-write, which grant nothing",
 	},
+	Sensitive: map[string][]string{
+		"PutBucketEncryption": {"KMSMasterKeyID"},
+	},
 	Routes: []protocol.Route{
 		{Action: "AbortMultipartUpload", Method: "DELETE", Path: "/{Bucket}/{Key+}", Status: 204, Selectors: []string{"uploadId"}},
 		{Action: "CompleteMultipartUpload", Method: "POST", Path: "/{Bucket}/{Key+}", Status: 200, Selectors: []string{"uploadId"}},

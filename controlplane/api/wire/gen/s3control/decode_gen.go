@@ -55,7 +55,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 0, 1011)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "Tag") {
+			for k := range d.Items(k, "Tag") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -83,7 +83,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceArn, 0, 1011)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "s3control", Signs: "s3", Policy: "s3", Protocols: []protocol.Protocol{protocol.RESTXML},
 	Version: "2018-08-20", Namespace: "http://awss3control.amazonaws.com/doc/2018-08-20/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidRequest",
+	Invalid:   "InvalidRequest",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "AssociateAccessGrantsIdentityCenter", Method: "POST", Path: "/v20180820/accessgrantsinstance/identitycenter", Status: 200, Root: "AssociateAccessGrantsIdentityCenterRequest", Headers: []string{"x-amz-account-id"}},
 		{Action: "CreateAccessGrant", Method: "POST", Path: "/v20180820/accessgrantsinstance/grant", Status: 200, Root: "CreateAccessGrantRequest", Headers: []string{"x-amz-account-id"}},

@@ -41,14 +41,14 @@ func (v *DescribeSavingsPlansOfferingsRequest) DecodeQuery(d *query.Decoder, n *
 		switch k.Name {
 		case "offeringIds":
 			v.OfferingIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.OfferingIds = append(v.OfferingIds, *e)
 				}
 			}
 		case "paymentOptions":
 			v.PaymentOptions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesSavingsPlanPaymentOption); e != nil {
 					v.PaymentOptions = append(v.PaymentOptions, *e)
 				}
@@ -57,28 +57,28 @@ func (v *DescribeSavingsPlansOfferingsRequest) DecodeQuery(d *query.Decoder, n *
 			v.ProductType = d.Enum(k, valuesSavingsPlanProductType)
 		case "planTypes":
 			v.PlanTypes = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesSavingsPlanType); e != nil {
 					v.PlanTypes = append(v.PlanTypes, *e)
 				}
 			}
 		case "durations":
 			v.Durations = []int64{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Int(k, 64); e != nil {
 					v.Durations = append(v.Durations, *e)
 				}
 			}
 		case "currencies":
 			v.Currencies = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesCurrencyCode); e != nil {
 					v.Currencies = append(v.Currencies, *e)
 				}
 			}
 		case "descriptions":
 			v.Descriptions = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Descriptions = append(v.Descriptions, *e)
 				}
@@ -91,7 +91,7 @@ func (v *DescribeSavingsPlansOfferingsRequest) DecodeQuery(d *query.Decoder, n *
 			d.Refuse(k)
 		case "filters":
 			v.Filters = []*SavingsPlanOfferingFilterElement{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SavingsPlanOfferingFilterElement)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -115,7 +115,7 @@ func (v *DescribeSavingsPlansRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 		switch k.Name {
 		case "savingsPlanArns":
 			v.SavingsPlanArns = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SavingsPlanArns = append(v.SavingsPlanArns, *e)
 				}
@@ -123,7 +123,7 @@ func (v *DescribeSavingsPlansRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Count(k, len(v.SavingsPlanArns), 0, 100)
 		case "savingsPlanIds":
 			v.SavingsPlanIds = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.SavingsPlanIds = append(v.SavingsPlanIds, *e)
 				}
@@ -136,14 +136,14 @@ func (v *DescribeSavingsPlansRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.InRange(k, v.MaxResults, 1, 1000)
 		case "states":
 			v.States = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Enum(k, valuesSavingsPlanState); e != nil {
 					v.States = append(v.States, *e)
 				}
 			}
 		case "filters":
 			v.Filters = []*SavingsPlanFilter{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				e := new(SavingsPlanFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -177,7 +177,7 @@ func (v *SavingsPlanFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Name = d.Enum(k, valuesSavingsPlansFilterName)
 		case "values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -197,7 +197,7 @@ func (v *SavingsPlanOfferingFilterElement) DecodeQuery(d *query.Decoder, n *quer
 			v.Name = d.Enum(k, valuesSavingsPlanOfferingFilterAttribute)
 		case "values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -239,7 +239,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.ResourceArn = d.Text(k)
 		case "tagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "") {
+			for k := range d.Items(k, "") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

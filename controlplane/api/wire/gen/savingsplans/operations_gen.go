@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "savingsplans", Signs: "savingsplans", Policy: "savingsplans", Protocols: []protocol.Protocol{protocol.RESTJSON},
 	Version: "2019-06-28", Namespace: "", Target: "", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationException",
+	Invalid:   "ValidationException",
+	Sensitive: map[string][]string{},
 	Routes: []protocol.Route{
 		{Action: "CreateSavingsPlan", Method: "POST", Path: "/CreateSavingsPlan", Status: 200},
 		{Action: "DeleteQueuedSavingsPlan", Method: "POST", Path: "/DeleteQueuedSavingsPlan", Status: 200},

@@ -11,7 +11,7 @@ func (v *BatchGetSecretValueRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "SecretIdList":
 			v.SecretIdList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.SecretIdList = append(v.SecretIdList, *e)
 				}
@@ -19,7 +19,7 @@ func (v *BatchGetSecretValueRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Count(k, len(v.SecretIdList), 1, 20)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -61,7 +61,7 @@ func (v *CreateSecretRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SecretString, 1, 65536)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -137,7 +137,7 @@ func (v *Filter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Key = d.Enum(k, valuesFilterNameStringType)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -252,7 +252,7 @@ func (v *ListSecretsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.NextToken, 1, 4096)
 		case "Filters":
 			v.Filters = []*Filter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Filter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -307,7 +307,7 @@ func (v *PutSecretValueRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SecretString, 1, 65536)
 		case "VersionStages":
 			v.VersionStages = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.VersionStages = append(v.VersionStages, *e)
 				}
@@ -364,7 +364,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SecretId, 1, 2048)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -387,7 +387,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SecretId, 1, 2048)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

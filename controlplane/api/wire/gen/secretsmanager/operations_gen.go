@@ -10,6 +10,9 @@ var Service = &protocol.Service{
 	Version: "2017-10-17", Namespace: "", Target: "secretsmanager", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameterException",
+	Sensitive: map[string][]string{
+		"PutSecretValue": {"RotationToken"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

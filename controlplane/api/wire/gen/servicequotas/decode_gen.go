@@ -246,7 +246,7 @@ func (v *TagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1011)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -270,7 +270,7 @@ func (v *UntagResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.ResourceARN, 1, 1011)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

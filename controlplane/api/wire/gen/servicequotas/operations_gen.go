@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "servicequotas", Signs: "servicequotas", Policy: "servicequotas", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2019-06-24", Namespace: "", Target: "ServiceQuotasV20190624", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "IllegalArgumentException",
+	Invalid:   "IllegalArgumentException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -10,6 +10,9 @@ var Service = &protocol.Service{
 	Version: "2010-03-31", Namespace: "http://sns.amazonaws.com/doc/2010-03-31/", Target: "", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "InvalidParameter",
+	Sensitive: map[string][]string{
+		"Publish": {"PhoneNumber"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

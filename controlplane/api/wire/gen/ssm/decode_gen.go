@@ -15,7 +15,7 @@ func (v *AddTagsToResourceRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.ResourceId = d.Text(k)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -97,7 +97,7 @@ func (v *CancelCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.CommandId, 36, 36)
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -154,7 +154,7 @@ func (v *ComplianceStringFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 200)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -184,7 +184,7 @@ func (v *CreateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			for name, k := range d.Entries(k, "entry", "key", "value") {
 				var itemsParameterValueList []string
 				itemsParameterValueList = []string{}
-				for _, k := range d.Items(k, "member") {
+				for k := range d.Items(k, "member") {
 					if e := d.Text(k); e != nil {
 						itemsParameterValueList = append(itemsParameterValueList, *e)
 					}
@@ -193,7 +193,7 @@ func (v *CreateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			}
 		case "Targets":
 			v.Targets = []*Target{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Target)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
@@ -232,7 +232,7 @@ func (v *CreateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			d.Refuse(k, "false", "0")
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -277,7 +277,7 @@ func (v *CreateDocumentRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.TargetType, 0, 200)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -350,7 +350,7 @@ func (v *DeleteParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -374,7 +374,7 @@ func (v *DescribeAssociationExecutionTargetsRequest) DecodeQuery(d *query.Decode
 			v.ExecutionId = d.Text(k)
 		case "Filters":
 			v.Filters = []*AssociationExecutionTargetsFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(AssociationExecutionTargetsFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -402,7 +402,7 @@ func (v *DescribeAssociationExecutionsRequest) DecodeQuery(d *query.Decoder, n *
 			v.AssociationId = d.Text(k)
 		case "Filters":
 			v.Filters = []*AssociationExecutionFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(AssociationExecutionFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -486,14 +486,14 @@ func (v *DescribeInstanceInformationRequest) DecodeQuery(d *query.Decoder, n *qu
 		switch k.Name {
 		case "InstanceInformationFilterList":
 			v.InstanceInformationFilterList = []*InstanceInformationFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(InstanceInformationFilter)
 				e.DecodeQuery(d, k)
 				v.InstanceInformationFilterList = append(v.InstanceInformationFilterList, e)
 			}
 		case "Filters":
 			v.Filters = []*InstanceInformationStringFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(InstanceInformationStringFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -516,7 +516,7 @@ func (v *DescribeInstancePatchStatesRequest) DecodeQuery(d *query.Decoder, n *qu
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -543,7 +543,7 @@ func (v *DescribeInstancePatchesRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.InstanceId = d.Text(k)
 		case "Filters":
 			v.Filters = []*PatchOrchestratorFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PatchOrchestratorFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -568,14 +568,14 @@ func (v *DescribeParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 		switch k.Name {
 		case "Filters":
 			v.Filters = []*ParametersFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ParametersFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ParameterFilters":
 			v.ParameterFilters = []*ParameterStringFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ParameterStringFilter)
 				e.DecodeQuery(d, k)
 				v.ParameterFilters = append(v.ParameterFilters, e)
@@ -607,7 +607,7 @@ func (v *DescribeSessionsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NextToken = d.Text(k)
 		case "Filters":
 			v.Filters = []*SessionFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(SessionFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -648,7 +648,7 @@ func (v *DocumentKeyValuesFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 128)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -766,7 +766,7 @@ func (v *GetParametersByPathRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			v.Recursive = d.Bool(k)
 		case "ParameterFilters":
 			v.ParameterFilters = []*ParameterStringFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ParameterStringFilter)
 				e.DecodeQuery(d, k)
 				v.ParameterFilters = append(v.ParameterFilters, e)
@@ -792,7 +792,7 @@ func (v *GetParametersRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "Names":
 			v.Names = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Names = append(v.Names, *e)
 				}
@@ -816,7 +816,7 @@ func (v *InstanceInformationFilter) DecodeQuery(d *query.Decoder, n *query.Node)
 			v.Key = d.Enum(k, valuesInstanceInformationFilterKey)
 		case "valueSet":
 			v.ValueSet = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ValueSet = append(v.ValueSet, *e)
 				}
@@ -840,7 +840,7 @@ func (v *InstanceInformationStringFilter) DecodeQuery(d *query.Decoder, n *query
 			d.Length(k, v.Key, 1, 2147483647)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -864,7 +864,7 @@ func (v *InventoryFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 200)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -892,7 +892,7 @@ func (v *LabelParameterVersionRequest) DecodeQuery(d *query.Decoder, n *query.No
 			v.ParameterVersion = d.Int(k, 64)
 		case "Labels":
 			v.Labels = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Labels = append(v.Labels, *e)
 				}
@@ -913,7 +913,7 @@ func (v *ListAssociationsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "AssociationFilterList":
 			v.AssociationFilterList = []*AssociationFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(AssociationFilter)
 				e.DecodeQuery(d, k)
 				v.AssociationFilterList = append(v.AssociationFilterList, e)
@@ -947,7 +947,7 @@ func (v *ListCommandInvocationsRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.NextToken = d.Text(k)
 		case "Filters":
 			v.Filters = []*CommandFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(CommandFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -978,7 +978,7 @@ func (v *ListCommandsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.NextToken = d.Text(k)
 		case "Filters":
 			v.Filters = []*CommandFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(CommandFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -997,14 +997,14 @@ func (v *ListComplianceItemsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 		switch k.Name {
 		case "Filters":
 			v.Filters = []*ComplianceStringFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ComplianceStringFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
 			}
 		case "ResourceIds":
 			v.ResourceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceIds = append(v.ResourceIds, *e)
 				}
@@ -1012,7 +1012,7 @@ func (v *ListComplianceItemsRequest) DecodeQuery(d *query.Decoder, n *query.Node
 			d.Count(k, len(v.ResourceIds), 1, 2147483647)
 		case "ResourceTypes":
 			v.ResourceTypes = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceTypes = append(v.ResourceTypes, *e)
 				}
@@ -1055,7 +1055,7 @@ func (v *ListDocumentsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "DocumentFilterList":
 			v.DocumentFilterList = []*DocumentFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(DocumentFilter)
 				e.DecodeQuery(d, k)
 				v.DocumentFilterList = append(v.DocumentFilterList, e)
@@ -1063,7 +1063,7 @@ func (v *ListDocumentsRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.DocumentFilterList), 1, 2147483647)
 		case "Filters":
 			v.Filters = []*DocumentKeyValuesFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(DocumentKeyValuesFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -1092,7 +1092,7 @@ func (v *ListInventoryEntriesRequest) DecodeQuery(d *query.Decoder, n *query.Nod
 			d.Length(k, v.TypeName, 1, 100)
 		case "Filters":
 			v.Filters = []*InventoryFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(InventoryFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -1118,7 +1118,7 @@ func (v *ListResourceComplianceSummariesRequest) DecodeQuery(d *query.Decoder, n
 		switch k.Name {
 		case "Filters":
 			v.Filters = []*ComplianceStringFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ComplianceStringFilter)
 				e.DecodeQuery(d, k)
 				v.Filters = append(v.Filters, e)
@@ -1164,7 +1164,7 @@ func (v *ParameterStringFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Option, 1, 10)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1186,7 +1186,7 @@ func (v *ParametersFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.Key = d.Enum(k, valuesParametersFilterKey)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1210,7 +1210,7 @@ func (v *PatchOrchestratorFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 128)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1246,7 +1246,7 @@ func (v *PutParameterRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.AllowedPattern, 0, 1024)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -1279,7 +1279,7 @@ func (v *RemoveTagsFromResourceRequest) DecodeQuery(d *query.Decoder, n *query.N
 			v.ResourceId = d.Text(k)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}
@@ -1315,7 +1315,7 @@ func (v *SendCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "InstanceIds":
 			v.InstanceIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.InstanceIds = append(v.InstanceIds, *e)
 				}
@@ -1323,7 +1323,7 @@ func (v *SendCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.InstanceIds), 0, 50)
 		case "Targets":
 			v.Targets = []*Target{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Target)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)
@@ -1349,7 +1349,7 @@ func (v *SendCommandRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			for name, k := range d.Entries(k, "entry", "key", "value") {
 				var itemsParameterValueList []string
 				itemsParameterValueList = []string{}
-				for _, k := range d.Items(k, "member") {
+				for k := range d.Items(k, "member") {
 					if e := d.Text(k); e != nil {
 						itemsParameterValueList = append(itemsParameterValueList, *e)
 					}
@@ -1411,7 +1411,7 @@ func (v *StartAssociationsOnceRequest) DecodeQuery(d *query.Decoder, n *query.No
 		switch k.Name {
 		case "AssociationIds":
 			v.AssociationIds = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.AssociationIds = append(v.AssociationIds, *e)
 				}
@@ -1442,7 +1442,7 @@ func (v *StartSessionRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			for name, k := range d.Entries(k, "entry", "key", "value") {
 				var itemsSessionManagerParameterValueList []string
 				itemsSessionManagerParameterValueList = []string{}
-				for _, k := range d.Items(k, "member") {
+				for k := range d.Items(k, "member") {
 					if e := d.Text(k); e != nil {
 						itemsSessionManagerParameterValueList = append(itemsSessionManagerParameterValueList, *e)
 					}
@@ -1485,7 +1485,7 @@ func (v *Target) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 163)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -1524,7 +1524,7 @@ func (v *UnlabelParameterVersionRequest) DecodeQuery(d *query.Decoder, n *query.
 			v.ParameterVersion = d.Int(k, 64)
 		case "Labels":
 			v.Labels = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Labels = append(v.Labels, *e)
 				}
@@ -1551,7 +1551,7 @@ func (v *UpdateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			for name, k := range d.Entries(k, "entry", "key", "value") {
 				var itemsParameterValueList []string
 				itemsParameterValueList = []string{}
-				for _, k := range d.Items(k, "member") {
+				for k := range d.Items(k, "member") {
 					if e := d.Text(k); e != nil {
 						itemsParameterValueList = append(itemsParameterValueList, *e)
 					}
@@ -1569,7 +1569,7 @@ func (v *UpdateAssociationRequest) DecodeQuery(d *query.Decoder, n *query.Node) 
 			v.Name = d.Text(k)
 		case "Targets":
 			v.Targets = []*Target{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Target)
 				e.DecodeQuery(d, k)
 				v.Targets = append(v.Targets, e)

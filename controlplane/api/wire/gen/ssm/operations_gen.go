@@ -10,6 +10,12 @@ var Service = &protocol.Service{
 	Version: "2014-11-06", Namespace: "", Target: "AmazonSSM", Global: false,
 	Operations: Operations, Minimal: Minimal,
 	Invalid: "ValidationException",
+	Sensitive: map[string][]string{
+		"PutParameter":      {"Value"},
+		"SendCommand":       {"Parameters"},
+		"CreateAssociation": {"Parameters"},
+		"UpdateAssociation": {"Parameters"},
+	},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

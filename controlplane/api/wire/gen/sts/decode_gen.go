@@ -17,7 +17,7 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.RoleSessionName, 2, 64)
 		case "PolicyArns":
 			v.PolicyArns = []*PolicyDescriptorType{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PolicyDescriptorType)
 				e.DecodeQuery(d, k)
 				v.PolicyArns = append(v.PolicyArns, e)
@@ -30,7 +30,7 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.InRange(k, v.DurationSeconds, 900, 43200)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)
@@ -38,7 +38,7 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.Tags), 0, 50)
 		case "TransitiveTagKeys":
 			v.TransitiveTagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TransitiveTagKeys = append(v.TransitiveTagKeys, *e)
 				}
@@ -58,7 +58,7 @@ func (v *AssumeRoleRequest) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.SourceIdentity, 2, 64)
 		case "ProvidedContexts":
 			v.ProvidedContexts = []*ProvidedContext{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(ProvidedContext)
 				e.DecodeQuery(d, k)
 				v.ProvidedContexts = append(v.ProvidedContexts, e)
@@ -93,7 +93,7 @@ func (v *AssumeRoleWithWebIdentityRequest) DecodeQuery(d *query.Decoder, n *quer
 			d.Length(k, v.ProviderId, 4, 2048)
 		case "PolicyArns":
 			v.PolicyArns = []*PolicyDescriptorType{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PolicyDescriptorType)
 				e.DecodeQuery(d, k)
 				v.PolicyArns = append(v.PolicyArns, e)
@@ -169,7 +169,7 @@ func (v *GetFederationTokenRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.Length(k, v.Policy, 1, 2048)
 		case "PolicyArns":
 			v.PolicyArns = []*PolicyDescriptorType{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(PolicyDescriptorType)
 				e.DecodeQuery(d, k)
 				v.PolicyArns = append(v.PolicyArns, e)
@@ -179,7 +179,7 @@ func (v *GetFederationTokenRequest) DecodeQuery(d *query.Decoder, n *query.Node)
 			d.InRange(k, v.DurationSeconds, 900, 129600)
 		case "Tags":
 			v.Tags = []*Tag{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(Tag)
 				e.DecodeQuery(d, k)
 				v.Tags = append(v.Tags, e)

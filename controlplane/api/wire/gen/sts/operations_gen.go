@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "sts", Signs: "sts", Policy: "sts", Protocols: []protocol.Protocol{protocol.AWSQuery},
 	Version: "2011-06-15", Namespace: "https://sts.amazonaws.com/doc/2011-06-15/", Target: "", Global: true,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "ValidationError",
+	Invalid:   "ValidationError",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -14,7 +14,7 @@ func (v *GetResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.PaginationToken, 0, 2048)
 		case "TagFilters":
 			v.TagFilters = []*TagFilter{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				e := new(TagFilter)
 				e.DecodeQuery(d, k)
 				v.TagFilters = append(v.TagFilters, e)
@@ -26,7 +26,7 @@ func (v *GetResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			v.TagsPerPage = d.Int(k, 32)
 		case "ResourceTypeFilters":
 			v.ResourceTypeFilters = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceTypeFilters = append(v.ResourceTypeFilters, *e)
 				}
@@ -37,7 +37,7 @@ func (v *GetResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Refuse(k, "false", "0")
 		case "ResourceARNList":
 			v.ResourceARNList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceARNList = append(v.ResourceARNList, *e)
 				}
@@ -91,7 +91,7 @@ func (v *TagFilter) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Length(k, v.Key, 1, 128)
 		case "Values":
 			v.Values = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.Values = append(v.Values, *e)
 				}
@@ -110,7 +110,7 @@ func (v *TagResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceARNList":
 			v.ResourceARNList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceARNList = append(v.ResourceARNList, *e)
 				}
@@ -139,7 +139,7 @@ func (v *UntagResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 		switch k.Name {
 		case "ResourceARNList":
 			v.ResourceARNList = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.ResourceARNList = append(v.ResourceARNList, *e)
 				}
@@ -147,7 +147,7 @@ func (v *UntagResourcesInput) DecodeQuery(d *query.Decoder, n *query.Node) {
 			d.Count(k, len(v.ResourceARNList), 1, 20)
 		case "TagKeys":
 			v.TagKeys = []string{}
-			for _, k := range d.Items(k, "member") {
+			for k := range d.Items(k, "member") {
 				if e := d.Text(k); e != nil {
 					v.TagKeys = append(v.TagKeys, *e)
 				}

@@ -9,7 +9,8 @@ var Service = &protocol.Service{
 	Name: "tagging", Signs: "tagging", Policy: "tag", Protocols: []protocol.Protocol{protocol.JSON11},
 	Version: "2017-01-26", Namespace: "", Target: "ResourceGroupsTaggingAPI_20170126", Global: false,
 	Operations: Operations, Minimal: Minimal,
-	Invalid: "InvalidParameterException",
+	Invalid:   "InvalidParameterException",
+	Sensitive: map[string][]string{},
 }
 
 // Operations are all actions of the service, whether Mica has them or not.

@@ -110,7 +110,7 @@ func (g *generator) decodeItems(f, name string, flat bool, enums map[string]bool
 	if !g.isEC2() && (!g.isREST() || g.isRESTXML()) && !s.Flattened && !flat {
 		wrap = g.itemName(s)
 	}
-	g.printf("for _, k := range d.Items(k, %q) {\n", wrap)
+	g.printf("for k := range d.Items(k, %q) {\n", wrap)
 	g.decodeItem(f+" = append("+f+", %s)", s.Member.Shape, enums)
 	g.printf("}\n")
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 )
 
 // operations emits the service's descriptor and the names of all actions that it has.
@@ -29,6 +31,7 @@ func (g *generator) operations() error {
 	if err := g.limits(); err != nil {
 		return err
 	}
+	g.sensitive()
 	if len(g.more()) > 0 {
 		g.classes()
 	}
@@ -72,6 +75,42 @@ var globalServices = []string{"budgets", "ce", "costoptimizationhub"}
 
 // policyNames are the services that policies call otherwise than signatures do.
 var policyNames = map[string]string{"monitoring": "cloudwatch", "tagging": "tag"}
+
+// sensitive emits, by action, the names of the request's members that the model marks as sensitive.
+func (g *generator) sensitive() {
+	g.printf("Sensitive: map[string][]string{\n")
+	for _, action := range g.actions {
+		names := map[string]bool{}
+		g.findSensitive("", g.Operations[action].Input.Shape, names, map[string]bool{})
+		if len(names) > 0 {
+			g.printf("%q: {%s},\n", action, strings.TrimPrefix(quoted(sorted(names)), ", "))
+		}
+	}
+	g.printf("},\n")
+}
+
+func (g *generator) findSensitive(member, name string, names, within map[string]bool) {
+	s := g.Shapes[name]
+	if protocol.IsSensitive(member, nil) { // its own members, such as Value, may be harmless elsewhere in the request
+		return
+	}
+	if s.Sensitive && member != "" {
+		names[member] = true
+		return
+	}
+	if within[name] { // a type that contains itself
+		return
+	}
+
+	within[name] = true
+	defer delete(within, name)
+	for _, m := range s.Members {
+		g.findSensitive(g.queryName(m), m.Shape, names, within)
+	}
+	if item := cmp.Or(s.Member, s.Value); item != nil {
+		g.findSensitive(member, item.Shape, names, within)
+	}
+}
 
 // classes emits what documents call the errors that have another code in Query's answers.
 func (g *generator) classes() {

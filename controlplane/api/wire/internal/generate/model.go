@@ -68,6 +68,7 @@ type shape struct {
 	Max          *float64 `json:"max"`
 	LocationName string   `json:"locationName"`
 	Flattened    bool     `json:"flattened"`
+	Sensitive    bool     `json:"sensitive"`
 	Format       string   `json:"timestampFormat"`
 	Payload      string   `json:"payload"` // with REST, the member that is the whole body
 	Error        struct {

@@ -1,0 +1,81 @@
+package admission
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/action"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/apierr"
+)
+
+const mib = 1 << 20
+
+// QuotaState limits the size of an account's rows, which every server holds in memory.
+var QuotaState = quota.Quota{
+	Name: "state-mib", Default: 128, Error: "StateQuotaExceeded", AWS: "servicequotas", Capacity: true, Global: true, Since: 15,
+	Title: "Size of the account's stored settings and resource records, in MiB",
+	Used: func(r store.Reader, account, _ string) (int, bool) {
+		return int((store.AccountBytes(r, account) + mib - 1) / mib), true
+	},
+}
+
+// An account that is over its quota must often change a resource before it can delete it: turn a protection off, or scale
+// a group to zero. So an action that adds no rows and at most smallChange bytes may go up to headroom beyond the quota.
+const (
+	smallChange = 1 << 10
+	headroom    = 4 * mib
+)
+
+// stateFraction is the part of a server's memory, as a divisor, from which on large accounts cannot grow. Small accounts
+// can then add at most as much again, and a stored byte takes up to three in memory.
+const stateFraction = 6
+
+func (g *Guard) checkState(c *action.Call, grown []store.Growth) error {
+	for _, growth := range grown {
+		slack := int64(0)
+		if growth.Rows <= 0 && growth.Bytes <= smallChange {
+			slack = headroom
+		}
+		switch refusal := g.exceeded(c, growth.Account, slack); {
+		case refusal == nil:
+		case growth.Account != c.Account:
+			return apierr.New(QuotaState.Error, "The account %s, which owns the resource, cannot store more.", growth.Account)
+		default:
+			return refusal()
+		}
+	}
+	return nil
+}
+
+// exceeded returns nil if an account's state, less slack, is within its quota and its share of the servers' memory.
+// Otherwise it returns a function that makes the error.
+func (g *Guard) exceeded(r store.Reader, account string, slack int64) func() error {
+	used := store.AccountBytes(r, account)
+	if limit := g.Limits.Of(r, account, g.Region, &QuotaState); used-slack > int64(limit)*mib {
+		return func() error {
+			return apierr.New(QuotaState.Error, "The request exceeds your account's limit of %d MiB of stored data (quota %s). %s "+
+				"Delete what you no longer need, or request an increase through Service Quotas.", limit, QuotaState.Name, largest(r, account))
+		}
+	}
+
+	room := g.Memory / stateFraction
+	if room == 0 || account == g.Operator || store.AccountBytes(r, "") <= room || used-slack <= room/int64(max(store.Accounts.Len(r), 1)) {
+		return nil
+	}
+	return func() error {
+		return apierr.New(QuotaState.Error, "The servers of this cloud are short of memory, and your account stores more than its share. %s "+
+			"Delete what you no longer need, or ask the operator of this cloud.", largest(r, account))
+	}
+}
+
+// largest says what takes the most room in an account.
+func largest(r store.Reader, account string) string {
+	var parts []string
+	tables := store.LargestTables(r, account)
+	for _, t := range tables[:min(len(tables), 3)] {
+		parts = append(parts, fmt.Sprintf("%s (%.1f MiB)", strings.ReplaceAll(t.Table, "_", " "), float64(t.Bytes)/mib))
+	}
+	return "The largest parts are " + strings.Join(parts, ", ") + "."
+}

@@ -1,0 +1,61 @@
+package loop
+
+import "slices"
+
+// turns decides which waiting key runs next. A share that is alone can use all workers. Its keys may then block for long, so
+// other shares can use as many workers again, each up to a quarter of them.
+type turns[K comparable] struct {
+	order   []string // the shares with waiting keys; the first has waited longest for its turn
+	waiting map[string][]K
+	shareOf map[K]string // of waiting and running keys
+	queued  map[K]bool
+	running map[string]int
+	total   int
+}
+
+func (t *turns[K]) has(key K) bool { return t.queued[key] }
+
+func (t *turns[K]) add(share string, key K) {
+	if t.waiting == nil {
+		t.waiting, t.shareOf, t.queued, t.running = map[string][]K{}, map[K]string{}, map[K]bool{}, map[string]int{}
+	}
+	if len(t.waiting[share]) == 0 {
+		t.order = append(t.order, share)
+	}
+	t.waiting[share] = append(t.waiting[share], key)
+	t.shareOf[key], t.queued[key] = share, true
+}
+
+// start returns the next key of the first share that may run one more.
+func (t *turns[K]) start(workers int) (key K, ok bool) {
+	if t.total >= 2*workers {
+		return key, false
+	}
+	i := slices.IndexFunc(t.order, func(share string) bool { return t.total < workers || t.running[share] < max(workers/4, 1) })
+	if i < 0 {
+		return key, false
+	}
+
+	share := t.order[i]
+	t.order = slices.Delete(t.order, i, i+1)
+	key = t.waiting[share][0]
+	if t.waiting[share] = t.waiting[share][1:]; len(t.waiting[share]) > 0 {
+		t.order = append(t.order, share)
+	} else {
+		delete(t.waiting, share)
+	}
+
+	delete(t.queued, key)
+	t.running[share]++
+	t.total++
+	return key, true
+}
+
+func (t *turns[K]) end(key K) {
+	share := t.shareOf[key]
+	delete(t.shareOf, key)
+	if t.running[share]--; t.running[share] == 0 {
+		delete(t.running, share)
+	}
+	t.total--
+}
