@@ -1,0 +1,46 @@
+package daemon
+
+import (
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/runlimit"
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/customtype"
+	"github.com/micacloud/mica/internal/download"
+	"github.com/micacloud/mica/internal/pki"
+)
+
+// FuzzShortValues covers the small parsers of settings, tags and names. What they accept must survive being written again.
+func FuzzShortValues(f *testing.F) {
+	boundedtest.Fuzz(f, func(t *testing.T, text string) {
+		if a, ok := arn.Parse(text); ok && a.String() != text {
+			t.Errorf("%q is written as %q", text, a)
+		}
+		if s, err := cpuset.Parse(text); err == nil {
+			if again, err := cpuset.Parse(s.String()); err != nil || again.String() != s.String() {
+				t.Errorf("%q is written as %q (%v)", text, s, err)
+			}
+		}
+		if d, err := runlimit.ParseDuration(text); err == nil && d < 0 {
+			t.Errorf("%q is %v", text, d)
+		}
+		if n, err := ParseSize(text); err == nil && n < 0 {
+			t.Errorf("%q is %d MiB", text, n)
+		}
+		customtype.Parse(text)
+		backupkey.ParseStateName(text)
+		_, _ = runlimit.ParseTime(text, time.UTC)
+		_, _ = objects.ParseLocation(text)
+		_, _ = objects.ParseTicket(text)
+		_, _ = backupkey.Parse(text)
+		_, _ = pki.ParseToken(text)
+		_, _ = download.ParseDigest(text)
+		_, _ = parseSettings(text)
+	}, "arn:aws:iam::111111111111:role/a/b", "0-3,8", "1d12h", "1.5G", "custom.2c4g", "2026-03-01 18:00", "s3://bucket/a?region=b",
+		"region: a\nzones: [a, b]\n", backupkey.New().Text())
+}
