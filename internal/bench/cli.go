@@ -7,11 +7,8 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"time"
-
-	"github.com/micacloud/mica/internal/harness"
 )
 
 const listedInstances = 100
@@ -23,17 +20,7 @@ func listInstances(ctx context.Context, _ bool) (ours, baseline float64, err err
 	if _, err := exec.LookPath("aws"); err != nil {
 		return 0, 0, fmt.Errorf("%w: the AWS CLI is not installed", errLeftOut)
 	}
-	err = scratch(func(dir string) (err error) {
-		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
-			"--hypervisor", "sim", "--sim-hosts", "4", "--log-level", "warn",
-		}}
-		if err := harness.Build(ctx, c.bin); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.down()) }()
-		if err := c.up(); err != nil {
-			return err
-		}
+	err = withSimulatedCloud(ctx, func(c *cloud) (err error) {
 		if _, err := newLauncher(ctx, c, listedInstances); err != nil {
 			return err
 		}

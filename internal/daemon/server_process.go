@@ -263,7 +263,7 @@ func (s *serverProcess) frontConfig() server.Config {
 	if s.cfg.Throttle {
 		cfg.Throttle = server.Throttle{
 			Read: server.Limit{PerSecond: 100, Burst: 500}, Mutate: server.Limit{PerSecond: 50, Burst: 200},
-			Work: server.WorkShare{Processors: 0.125, Writer: 0.025},
+			Work: server.WorkShare{Processors: 1.0 / 16, Writer: 0.025},
 		}
 	}
 	return cfg
