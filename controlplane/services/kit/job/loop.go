@@ -53,7 +53,7 @@ func forget(ctx context.Context, db store.DB, _ string, now time.Time) (time.Dur
 	return 0, nil
 }
 
-// advance attempts a job's next step. A transaction has no savepoints, so a second one records why the attempt did not succeed.
+// advance attempts a job's next step. An error discards the transaction, so a second one records why the attempt did not succeed.
 func (e *Engine) advance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	var tried *model.Job
 	var outcome error
