@@ -85,6 +85,13 @@ func TestNothingThatCostsMoneyIsCreatedWithoutABudget(t *testing.T) {
 	}
 }
 
+func TestNoJobBeginsThatTheBudgetWouldStop(t *testing.T) {
+	c := newCloud(t)
+	a := c.filled(3)
+	c.setBlocked(a, true)
+	a.Refused("BudgetExceeded", `jobs:StartClone {"InstanceId":"$plain","Name":"copy"}`)
+}
+
 func TestAnAccountOverItsStateQuotaCanCleanUp(t *testing.T) {
 	c := newCloud(t)
 	a, other := c.filled(3), c.newTenant(4)
@@ -96,12 +103,15 @@ func TestAnAccountOverItsStateQuotaCanCleanUp(t *testing.T) {
 			break
 		}
 	}
-	a.Refused("StateQuotaExceeded: The largest parts are secret", create, n, value)
+	a.Refused("StateQuotaExceeded: Most of it is in secret", create, n, value)
 	other.Do(create, n, value)
 	a.Do(`secretsmanager:DeleteSecret {"SecretId":"s0","ForceDeleteWithoutRecovery":true}`)
 	a.Do(create, n, value)
 
 	c.setQuota(a, "state-mib", 0)
+	a.Do(`StartInstances {"InstanceId":["$stopped"]}`)
+	a.Do(`iam:CreateAccessKey {"UserName":"second"}`)
+	a.Do(`secretsmanager:PutSecretValue {"SecretId":"db","SecretString":"new","ClientRequestToken":"%032d"}`, 1)
 	a.Do(`ModifyInstanceAttribute {"InstanceId":"$instance","DisableApiTermination":{"Value":false}}`)
 	a.Do(`TerminateInstances {"InstanceId":["$instance"]}`)
 	a.Do(`autoscaling:UpdateAutoScalingGroup {"AutoScalingGroupName":"web","MinSize":0,"DesiredCapacity":0}`)

@@ -89,7 +89,16 @@ func (c *exchange) receive(ctx context.Context) (body []byte, err error) {
 		return nil, err
 	}
 	c.held = append(c.held, done)
-	return c.readBody(claimed, c.s.cfg.MaxBody)
+	return c.readBody(claimed, c.maxBody())
+}
+
+// maxBody returns the limit of the request's body. Clients of CloudWatch Logs fill a batch to 1 MiB of messages, and JSON
+// makes it larger.
+func (c *exchange) maxBody() int64 {
+	if strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
+		return 3 * c.s.cfg.MaxBody
+	}
+	return c.s.cfg.MaxBody
 }
 
 // abandonBody closes the connection after the answer if the body is large. Otherwise net/http would wait for the rest of it.

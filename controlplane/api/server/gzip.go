@@ -15,11 +15,11 @@ func (c *exchange) unpack(raw []byte) ([]byte, error) {
 	}
 	z, err := gzip.NewReader(bytes.NewReader(raw))
 	if err == nil {
-		c.body.from = http.MaxBytesReader(c.w, z, c.s.cfg.MaxBody)
+		c.body.from = http.MaxBytesReader(c.w, z, c.maxBody())
 		raw, err = io.ReadAll(c.body)
 	}
 	if err != nil {
-		return nil, bodyError(err, c.s.cfg.MaxBody)
+		return nil, bodyError(err, c.maxBody())
 	}
 	c.r.Header.Del("Content-Encoding")
 	return raw, nil

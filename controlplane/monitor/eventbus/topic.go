@@ -69,7 +69,7 @@ const (
 var (
 	ErrNoTopic = errors.New("the topic does not exist")
 	// ErrDenied is also an ErrNoTopic, because the service cannot use the topic either way.
-	ErrDenied  = fmt.Errorf("the topic's policy denies the service, as if %w", ErrNoTopic)
+	ErrDenied  = fmt.Errorf("the topic's policy denies the service%.0w", ErrNoTopic)
 	ErrBacklog = fmt.Errorf("the account already has %d messages and events, or %d MiB, waiting for delivery", maxUnsent, maxUnsentBytes>>20)
 )
 

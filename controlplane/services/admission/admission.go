@@ -49,7 +49,7 @@ func (g *Guard) Run(c *action.Call, a *wire.Action[*action.Call], run func() err
 		return nil
 	}
 
-	err := g.checkState(c, c.GrowthSince(before))
+	err := g.checkState(c, a.Name, c.GrowthSince(before))
 	if err == nil {
 		err = checkConsumption(c.Tx, c.ChangesSince(before))
 	}

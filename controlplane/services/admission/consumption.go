@@ -35,6 +35,8 @@ func amountOf(table string, row any) (account string, amount int) {
 		return x.Account, one[table == store.NATGateways.Name()]
 	case *model.VPCEndpoint:
 		return x.Account, one[!x.Gateway]
+	case *model.Job: // its steps would be refused
+		return x.Account, one[x.Kind == "clone" || x.Kind == "rollback"]
 	case *model.ElasticIP:
 		return x.Account, 1
 	case *model.LoadBalancer:

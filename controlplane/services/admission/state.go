@@ -2,6 +2,7 @@ package admission
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -28,15 +29,20 @@ const (
 	headroom    = 4 * mib
 )
 
+// upkeep are the actions that add a small row to keep a resource running or safe. They may use half of the headroom.
+var upkeep = []string{"StartInstances", "CreateAccessKey", "PutSecretValue", "UpdateSecret"}
+
 // stateFraction is the part of a server's memory, as a divisor, from which on large accounts cannot grow. Small accounts
 // can then add at most as much again, and a stored byte takes up to three in memory.
 const stateFraction = 6
 
-func (g *Guard) checkState(c *action.Call, grown []store.Growth) error {
+func (g *Guard) checkState(c *action.Call, name string, grown []store.Growth) error {
 	for _, growth := range grown {
 		slack := int64(0)
 		if growth.Rows <= 0 && growth.Bytes <= smallChange {
 			slack = headroom
+		} else if slices.Contains(upkeep, name) {
+			slack = headroom / 2
 		}
 		switch refusal := g.exceeded(c, growth.Account, slack); {
 		case refusal == nil:
@@ -75,7 +81,9 @@ func largest(r store.Reader, account string) string {
 	var parts []string
 	tables := store.LargestTables(r, account)
 	for _, t := range tables[:min(len(tables), 3)] {
-		parts = append(parts, fmt.Sprintf("%s (%.1f MiB)", strings.ReplaceAll(t.Table, "_", " "), float64(t.Bytes)/mib))
+		if 10*t.Bytes >= tables[0].Bytes {
+			parts = append(parts, fmt.Sprintf("%s (%d KiB)", strings.ReplaceAll(t.Table, "_", " "), (t.Bytes+1023)>>10))
+		}
 	}
-	return "The largest parts are " + strings.Join(parts, ", ") + "."
+	return "Most of it is in " + strings.Join(parts, ", ") + "."
 }

@@ -41,7 +41,12 @@ func registerSimulator(r *registry) {
 
 // inputs reads the documents of a request's list.
 func inputs(parameter string, all []string) (out []policy.Attached, err error) {
+	const mostValues = 15_000
+	values := 0
 	for i, document := range all {
+		if values += strings.Count(document, ","); values > mostValues {
+			return nil, apierr.New("InvalidInput", "The policies in %s have more than %d values together.", parameter, mostValues)
+		}
 		name := fmt.Sprintf("%s.%d", parameter, i+1)
 		p, err := input(policy.Identity, name, document)
 		if err != nil {

@@ -21,6 +21,9 @@ var (
 // gap stands for any number of fields.
 const gap = "..."
 
+// maxFields is how many fields of a message are told apart.
+const maxFields = 2000
+
 // parseFieldPattern reads one such as [ip, ..., status = 4*, bytes > 1000].
 func parseFieldPattern(text string) (pattern, error) {
 	inner, closed := strings.CutSuffix(text[1:], "]")
@@ -64,7 +67,7 @@ func parseFieldPattern(text string) (pattern, error) {
 
 // split names the fields of a message; nil if it has too few. Those of the gap get their numbers. Without a gap the last name takes the rest.
 func split(names []string, message string) map[string]string {
-	places, at := messageField.FindAllStringIndex(message, bounded.MaxValues), slices.Index(names, gap)
+	places, at := messageField.FindAllStringIndex(message, maxFields), slices.Index(names, gap)
 	if len(names) == 0 {
 		names, at = []string{gap}, 0
 	}

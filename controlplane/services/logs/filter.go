@@ -141,13 +141,18 @@ func testMetricFilter(_ *action.Call, in *logs.TestMetricFilterRequest) (*logs.T
 		return nil, invalid("Invalid filter pattern: %s.", err)
 	}
 	out := &logs.TestMetricFilterResponse{Matches: []*logs.MetricFilterMatchRecord{}}
+	const mostFields = 5000
+	fields := 0
 	for n, message := range in.LogEventMessages {
+		values := map[string]string{}
+		if p.fields != nil {
+			values = p.fields(message)
+		}
+		if fields += len(values); fields > mostFields {
+			return nil, invalid("The messages have more than %d fields together. Test fewer messages.", mostFields)
+		}
 		if p.matches(message) {
-			match := &logs.MetricFilterMatchRecord{EventNumber: new(int64(n + 1)), EventMessage: &message, ExtractedValues: map[string]string{}}
-			if p.fields != nil {
-				match.ExtractedValues = p.fields(message)
-			}
-			out.Matches = append(out.Matches, match)
+			out.Matches = append(out.Matches, &logs.MetricFilterMatchRecord{EventNumber: new(int64(n + 1)), EventMessage: &message, ExtractedValues: values})
 		}
 	}
 	return out, nil

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/services/conformance/oversized"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
@@ -111,6 +113,19 @@ func TestBodiesCostInProportion(t *testing.T) {
 			f.checkCost(r)
 		}
 	}
+}
+
+// By AWS's rule, an event counts as its message and 26 bytes. These are almost 1 MiB, and twice that in JSON.
+func TestAFullBatchOfLogEventsIsNotTooLarge(t *testing.T) {
+	w := newWorld(t, "logs")
+	f := newFront(t, w, kit.Service{API: w.Registry.Service("logs")})
+	do[logs.CreateLogStreamResult](w, "logs:CreateLogStream", &logs.CreateLogStreamRequest{LogGroupName: new("app"), LogStreamName: new("s")})
+	event := oversized.Members{"timestamp": int(time.Now().UnixMilli()), "message": strings.Repeat(`"`, 78)}
+	r := f.model.Encode("PutLogEvents", oversized.Members{"logGroupName": "app", "logStreamName": "s", "logEvents": slices.Repeat([]any{event}, 10_000)})
+	if response, _ := f.send(r); !strings.Contains(response.Body.String(), "does not store log events") { // the last step fails here
+		t.Errorf("%d %.200s", response.Code, response.Body)
+	}
+	f.checkCost(r)
 }
 
 // A suspended account's large request is refused unparsed, so it costs little more than its own bytes.

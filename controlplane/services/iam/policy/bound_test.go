@@ -93,3 +93,8 @@ func TestVariablesDoNotMultiply(t *testing.T) {
 		t.Errorf("%s, after allocating %d KiB", d, n>>10)
 	}
 }
+
+func TestALongKeyIsNotCopiedForEachValue(t *testing.T) {
+	document := `{"` + strings.Repeat("k", MaxBytes/2) + `":[` + strings.Repeat("0,", 10_000) + "0]}"
+	boundedtest.Check(t, len(document), func() { _, _ = Parse(Identity, document) })
+}

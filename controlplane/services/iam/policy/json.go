@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 )
 
 // MaxBytes bounds what Parse looks at. It is IAM's own bound of a document in a request; what
@@ -14,6 +13,9 @@ const MaxBytes = 128 << 10
 
 // maxDepth is more than any document needs: a condition's value is the sixth level.
 const maxDepth = 8
+
+// maxValues is more than the largest stored policy, a key's of 32 KiB, can have.
+const maxValues = 17_000
 
 // SyntaxError says what is wrong with a document, and where.
 type SyntaxError struct {
@@ -38,16 +40,33 @@ type Position struct{ Line, Column int }
 type node struct {
 	kind       byte // { [ " 0 t n
 	text       string
-	path       string
-	start, end int // offsets in the document
+	parent     *node
+	name       string // in an object
+	index      int    // in an array
+	start, end int    // offsets in the document
 	names      []string
 	items      []*node // an array's, or an object's in the order of names
 }
 
+// path names a node in messages. It is not stored, because a long key would be repeated for every value below it.
+func (n *node) path() string {
+	switch {
+	case n.parent == nil:
+		return ""
+	case n.parent.kind == '[':
+		return fmt.Sprintf("%s[%d]", n.parent.path(), n.index)
+	}
+	return strings.TrimPrefix(n.parent.path()+"."+n.name, ".")
+}
+
 // reader makes nodes of a document.
 type reader struct {
-	doc string
-	dec *json.Decoder
+	doc    string
+	dec    *json.Decoder
+	values int
+
+	counted int // the offset of reached
+	reached Position
 }
 
 // fail returns an error about an offset of the document.
@@ -56,11 +75,18 @@ func (r *reader) fail(at int, path, format string, args ...any) error {
 	return &SyntaxError{Line: p.Line, Column: p.Column, Path: path, Text: fmt.Sprintf(format, args...)}
 }
 
-// position counts lines as editors do.
+// position counts lines as editors do. It continues from its last result, because each statement asks.
 func (r *reader) position(at int) Position {
-	before := r.doc[:min(at, len(r.doc))]
-	last := strings.LastIndexByte(before, '\n')
-	return Position{1 + strings.Count(before, "\n"), 1 + utf8.RuneCountInString(before[last+1:])}
+	if at = min(at, len(r.doc)); at < r.counted || r.counted == 0 {
+		r.counted, r.reached = 0, Position{1, 1}
+	}
+	for _, c := range r.doc[r.counted:at] {
+		if r.reached.Column++; c == '\n' {
+			r.reached = Position{r.reached.Line + 1, 1}
+		}
+	}
+	r.counted = at
+	return r.reached
 }
 
 // read returns the one value of a document.
@@ -78,8 +104,8 @@ func read(doc string) (*reader, *node, error) {
 	if err != nil {
 		return r, nil, r.fail(0, "", "invalid JSON: %v", err)
 	}
-	root, err := r.value("", 0)
-	return r, root, err
+	root := new(node)
+	return r, root, r.value(root, 0)
 }
 
 // next returns where the next token begins.
@@ -91,22 +117,25 @@ func (r *reader) next() int {
 	return at
 }
 
-// value reads the next value with all that is in it.
-func (r *reader) value(path string, depth int) (*node, error) {
+// value reads the next value into n, with all that is in it.
+func (r *reader) value(n *node, depth int) error {
 	at := r.next()
 	if depth > maxDepth {
-		return nil, r.fail(at, path, "the document is nested too deeply")
+		return r.fail(at, n.path(), "the document is nested too deeply")
+	}
+	if r.values++; r.values > maxValues {
+		return r.fail(at, "", "the document has more than %d values", maxValues)
 	}
 	t, err := r.dec.Token()
 	if err != nil {
-		return nil, r.fail(at, path, "invalid JSON: %v", err)
+		return r.fail(at, n.path(), "invalid JSON: %v", err)
 	}
-	n := &node{path: path, start: at}
+	n.start = at
 	switch t := t.(type) {
 	case json.Delim:
 		n.kind = byte(t)
 		if err := r.inside(n, depth); err != nil {
-			return nil, err
+			return err
 		}
 	case string:
 		n.kind, n.text = '"', t
@@ -118,30 +147,29 @@ func (r *reader) value(path string, depth int) (*node, error) {
 		n.kind = 'n'
 	}
 	n.end = int(r.dec.InputOffset())
-	return n, nil
+	return nil
 }
 
 // inside reads the members of an object, or the items of an array, and its end.
 func (r *reader) inside(n *node, depth int) error {
 	seen := map[string]bool{}
 	for r.dec.More() {
-		path := fmt.Sprintf("%s[%d]", n.path, len(n.items))
+		item := &node{parent: n, index: len(n.items)}
 		if n.kind == '{' {
 			at := r.next()
 			t, err := r.dec.Token()
 			if err != nil {
-				return r.fail(at, n.path, "invalid JSON: %v", err)
+				return r.fail(at, n.path(), "invalid JSON: %v", err)
 			}
 			name, _ := t.(string) // the decoder takes nothing else here
 			if seen[name] {
-				return r.fail(at, n.path, "duplicate key %q", name)
+				return r.fail(at, n.path(), "duplicate key %q", name)
 			}
 			seen[name] = true
 			n.names = append(n.names, name)
-			path = strings.TrimPrefix(n.path+"."+name, ".")
+			item.name = name
 		}
-		item, err := r.value(path, depth+1)
-		if err != nil {
+		if err := r.value(item, depth+1); err != nil {
 			return err
 		}
 		n.items = append(n.items, item)

@@ -81,7 +81,7 @@ type parser struct {
 }
 
 func (p *parser) about(n *node, format string, args ...any) error {
-	return p.fail(n.start, n.path, format, args...)
+	return p.fail(n.start, n.path(), format, args...)
 }
 
 // members returns an object's members by name. Names that are not in the list are errors.
