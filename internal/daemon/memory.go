@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"strconv"
@@ -66,6 +67,11 @@ func tuneCollector(ctx context.Context, memory int64) {
 	}
 
 	go func() {
+		// The ballast counts for the collector and is never written to, so it takes no memory. Without it, the collector
+		// would go through a small cloud's few megabytes after every fifty launches.
+		ballast := make([]byte, 32<<20)
+		defer runtime.KeepAlive(ballast)
+
 		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		tick := time.NewTicker(250 * time.Millisecond)
 		defer tick.Stop()
@@ -82,7 +88,6 @@ func tuneCollector(ctx context.Context, memory int64) {
 			}
 		}
 	}()
-	ballast = make([]byte, 32<<20)
 }
 
 // garbagePercent returns GOGC for a heap's live bytes. A small cloud allocates much more than it keeps, so collecting rarely
@@ -91,7 +96,3 @@ func garbagePercent(live uint64) int {
 	const garbage = 160 << 20
 	return int(min(max(100*garbage/max(live, 1), 75), 200)) / 25 * 25
 }
-
-// ballast counts for the collector and is never written to, so it takes no memory. Without it, the collector would go
-// through a small cloud's few megabytes after every fifty launches.
-var ballast []byte
