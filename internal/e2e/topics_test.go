@@ -128,7 +128,7 @@ until("the alarm", lambda: cw.describe_alarms(StateValue="ALARM")["MetricAlarms"
 	}
 
 	m.Python(begin + `
-fails("NotFound", sns.publish, TopicArn="arn:aws:sns:` + Region + `:` + user.Keys.Account + `:pages", Message="x")
+fails("AccessDenied", sns.publish, TopicArn="arn:aws:sns:` + Region + `:` + user.Keys.Account + `:pages", Message="x")
 sns.subscribe(TopicArn=topic, Protocol="http", Endpoint=site + "/ops", Attributes={"RawMessageDelivery": "true"})
 events.put_rule(Name="states", EventPattern='{"source": ["aws.ec2"], "detail": {"state": ["running"]}}')
 assert events.put_targets(Rule="states", Targets=[{"Id": "1", "Arn": topic}])["FailedEntryCount"] == 0

@@ -8,7 +8,7 @@ import (
 
 var s3Mutants = []mutant{
 	{"a copy needs no permission on its source", "controlplane/objects/gateway/access.go",
-		"needs = append(needs, read)", "_ = read"},
+		"err = x.env.Require(x.Call, read)", "_ = read"},
 	{"an old version needs only the permission for the current one", "controlplane/objects/gateway/access.go",
 		"name = op.ofVersion", ""},
 	{"tags in an upload need no permission", "controlplane/objects/gateway/access.go",

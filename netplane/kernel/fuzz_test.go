@@ -1,0 +1,12 @@
+package kernel
+
+import (
+	"testing"
+
+	"github.com/micacloud/mica/internal/bounded/boundedtest"
+)
+
+func FuzzSavedTables(f *testing.F) {
+	boundedtest.Fuzz(f, func(_ *testing.T, text string) { parseSave(text) },
+		"*filter\n:FORWARD DROP [0:0]\n:sg-1 - [0:0]\n[3:180] -A sg-1 -p tcp -m comment --comment \"a b\" -j ACCEPT\n-A FORWARD -j sg-1\nCOMMIT\n")
+}
