@@ -11,7 +11,9 @@ import (
 func FuzzScreen(f *testing.F) {
 	zeros := func(n int) string { return strings.Repeat("\x00", n) }
 	const size = "\x00\x01\x00\x01"
-	f.Add("RFB 003.008\n\x01\x01" + zeros(4) + size + zeros(23) + "\x01" + zeros(4) + size + zeros(8))
+	head := "RFB 003.008\n\x01\x01" + zeros(4) + size + zeros(23) + "\x01"
+	f.Add(head + zeros(4) + size + zeros(8))
+	f.Add(head + "\x00\x09\x00\x09\x00\x00\x00\x01" + zeros(4)) // a part without width, outside the screen
 	f.Fuzz(func(t *testing.T, text string) {
 		server := struct {
 			io.Reader

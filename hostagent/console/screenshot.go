@@ -104,7 +104,7 @@ func (c *viewer) look() *image.RGBA {
 		if !part.In(size) || binary.BigEndian.Uint32(h[8:]) != 0 {
 			c.fail("the size changed during the screenshot")
 		}
-		for y := part.Min.Y; y < part.Max.Y && c.err == nil; y++ {
+		for y := part.Min.Y; y < part.Max.Y && !part.Empty() && c.err == nil; y++ { // an empty part can be anywhere
 			copy(picture.Pix[picture.PixOffset(part.Min.X, y):], c.read(4*part.Dx())) // JPEG ignores the fourth byte
 		}
 	}

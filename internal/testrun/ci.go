@@ -13,8 +13,7 @@ import (
 // a launch in a browser, and the upgrade from the previous schema.
 var everyRun = []string{"TestDebianGuest", "TestTerraform", "TestConsole", "TestUpgradeFromSchema14"}
 
-// ciCeiling is the age of a run by which its optional tests must have ended. A change of many packages needs a long time for
-// the race detector, and CI is killed at 90 minutes.
+// ciCeiling is the age of a run by which all tests except everyRun must have ended. CI is killed at 90 minutes.
 const ciCeiling = 70 * time.Minute
 
 // ci runs the ordinary tests and the required long tests. Other long tests then get the time limit, up to ciCeiling.
@@ -34,12 +33,16 @@ func (r *runner) ci(ctx context.Context, packages []goPackage, limit time.Durati
 	changed := changedFiles()
 	affected := r.catalog.affectedBy(changed, parseRules(selectionText))
 	order := rec.longestWaiting(r.catalog, commitNumber())
-	q := rec.ciQueue(order, r.catalog.required(changed), affected, limit)
+	required := r.catalog.required(changed)
+	q := rec.ciQueue(order, required, affected, limit)
 	q.latest = latest
 	err = errors.Join(r.drain(ctx, q), r.noteResults(r.catalog))
 
 	omitted := affected.where(func(t longTest) bool { return !slices.Contains(q.started, t) })
 	r.report.notes = append(r.report.notes, fmt.Sprintf("The change affects %d long tests, and %d of them did not run.", len(affected), len(omitted)))
+	for _, t := range required.where(func(t longTest) bool { return !slices.Contains(q.started, t) }) {
+		r.report.notes = append(r.report.notes, "No time was left for "+t.key()+". Run it with `make test-long`.")
+	}
 	return err
 }
 

@@ -16,7 +16,7 @@ const (
 // A batch is tests of one group that one go test runs. They share fixtures such as a lab.
 type batch struct {
 	tests    catalog
-	required bool // it runs regardless of the time limit
+	required bool // it runs regardless of queue.limit
 }
 
 // estimate returns how long some tests are expected to take.
@@ -85,7 +85,7 @@ type queue struct {
 	// limit is the time for the batches that are not required; zero is unlimited. It counts from the start of the first.
 	limit    time.Duration
 	deadline time.Time
-	latest   time.Time // that the deadline can be; zero is any time
+	latest   time.Time // for the deadline, and for the end of required race tests; zero is any time
 }
 
 // next removes and returns the first batch that may start beside the running ones, without its tests that would end too late.
@@ -104,6 +104,8 @@ func (q *queue) next(now time.Time, running []*batch) *batch {
 				q.deadline = q.latest
 			}
 			b.tests = q.record.fitting(b.tests, q.deadline.Sub(now))
+		} else if g.name == race && !q.latest.IsZero() { // a change of many packages would need longer than CI has
+			b.tests = q.record.fitting(b.tests, q.latest.Sub(now))
 		}
 		if len(b.tests) == 0 {
 			continue

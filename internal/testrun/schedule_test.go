@@ -74,6 +74,17 @@ func TestALongCIRunDropsOptionalTests(t *testing.T) {
 	}
 }
 
+func TestRaceTestsEndBeforeCIIsKilled(t *testing.T) {
+	all := lettered("abr")
+	all[0].group, all[1].group = race, race
+	q := passedIn(all, 20, 20, 50).ciQueue(nil, all, nil, 0)
+	q.latest = time.Unix(30*60, 0)
+	simulate(q)
+	if got := names(q.started); got != "a r" {
+		t.Errorf("%s ran", got)
+	}
+}
+
 func TestABatchIsCutToFit(t *testing.T) {
 	tests := lettered("abc")
 	for i := range tests {
