@@ -92,8 +92,12 @@ func checkCosts(t *testing.T, seed uint64, requests, every int) {
 	})
 }
 
-// These tests measure the whole process, so none of this package's tests may be parallel.
-func TestRequestsCostInProportion(t *testing.T) { checkCosts(t, 1, 2, 40) }
+// These tests measure the whole process, so none of this package's tests may be parallel. They are not short,
+// because the race detector empties sync.Pool at random, which multiplies allocations.
+func TestRequestsCostInProportion(t *testing.T) {
+	testkit.NotShort(t)
+	checkCosts(t, 1, 2, 40)
+}
 
 // TestManyRequestsCostInProportion tries every text in every document. MICA_COST_SEED chooses other random requests.
 func TestManyRequestsCostInProportion(t *testing.T) {
@@ -103,6 +107,7 @@ func TestManyRequestsCostInProportion(t *testing.T) {
 }
 
 func TestBodiesCostInProportion(t *testing.T) {
+	testkit.NotShort(t)
 	for service, name := range map[string]string{
 		"ec2": "CreateTags", "cloudwatch": "PutDashboard", "ssm": "PutParameter", "fis": "CreateExperimentTemplate",
 		"route53": "ChangeResourceRecordSets", "s3": "PutBucketTagging",
@@ -117,6 +122,7 @@ func TestBodiesCostInProportion(t *testing.T) {
 
 // By AWS's rule, an event counts as its message and 26 bytes. These are almost 1 MiB, and twice that in JSON.
 func TestAFullBatchOfLogEventsIsNotTooLarge(t *testing.T) {
+	testkit.NotShort(t)
 	w := newWorld(t, "logs")
 	f := newFront(t, w, kit.Service{API: w.Registry.Service("logs")})
 	do[logs.CreateLogStreamResult](w, "logs:CreateLogStream", &logs.CreateLogStreamRequest{LogGroupName: new("app"), LogStreamName: new("s")})
