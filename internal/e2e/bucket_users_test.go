@@ -56,7 +56,14 @@ def ended(describe):
     until("the task", lambda: describe()["Status"] != "active")
     return describe()
 def imported(key):
-    task = ec2.import_image(DiskContainers=[{"Url": "s3://files/" + key}])["ImportTaskId"]
+    tasks = []
+    def begun(): # the host reports its repository after libvirt has listed its machine types, which can be slow
+        try: tasks.append(ec2.import_image(DiskContainers=[{"Url": "s3://files/" + key}])["ImportTaskId"])
+        except ec2.exceptions.ClientError as e:
+            if "no host that is up has a repository" not in str(e): raise
+        return tasks
+    until("the host's repository", begun)
+    task = tasks[0]
     return ended(lambda: ec2.describe_import_image_tasks(ImportTaskIds=[task])["ImportImageTasks"][0])
 ec2.export_image(ImageId=ami, DiskImageFormat="VMDK", S3ExportLocation={"S3Bucket": "files", "S3Prefix": "out/"})
 export = ended(lambda: ec2.describe_export_image_tasks()["ExportImageTasks"][0])
