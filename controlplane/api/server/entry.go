@@ -95,7 +95,7 @@ func (c *exchange) receive(ctx context.Context) (body []byte, err error) {
 // maxBody returns the limit of the request's body. Clients of CloudWatch Logs fill a batch to 1 MiB of messages, and JSON
 // makes it larger.
 func (c *exchange) maxBody() int64 {
-	if strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
+	if claimedService(c.r) == "logs" && strings.HasSuffix(c.r.Header.Get("X-Amz-Target"), ".PutLogEvents") {
 		return 3 * c.s.cfg.MaxBody
 	}
 	return c.s.cfg.MaxBody

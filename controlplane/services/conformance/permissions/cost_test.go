@@ -132,6 +132,11 @@ func TestAFullBatchOfLogEventsIsNotTooLarge(t *testing.T) {
 		t.Errorf("%d %.200s", response.Code, response.Body)
 	}
 	f.checkCost(r)
+
+	r.Signs = "ssm"
+	if response, _ := f.send(r); response.Code != http.StatusRequestEntityTooLarge {
+		t.Errorf("signed for another service: %d %.200s", response.Code, response.Body)
+	}
 }
 
 // A suspended account's large request is refused unparsed, so it costs little more than its own bytes.
