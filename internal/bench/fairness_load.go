@@ -37,7 +37,7 @@ var documentActions = []string{
 	"ssm:CreateDocument", "iam:CreatePolicy", "events:TestEventPattern", "logs:TestMetricFilter", "cloudwatch:PutDashboard",
 }
 
-// worstRequests tries a large request for every action on a cloud of its own, and returns the slowest.
+// worstRequests tries a large request for every action on a separate cloud, and returns the slowest.
 func worstRequests(ctx context.Context) (worst []costly, err error) {
 	err = withSimulatedCloud(ctx, func(c *cloud) error {
 		c, err := c.newAccount(ctx, "trial")

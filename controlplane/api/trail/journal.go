@@ -41,7 +41,7 @@ type Journal struct {
 	idle    sync.Cond // what waited is written
 	writing bool
 
-	today   string         // for Run's goroutine alone, like written
+	today   string         // only Run's goroutine uses today and written
 	written map[string]int // bytes since the day or the server began, by account
 }
 

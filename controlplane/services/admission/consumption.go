@@ -19,7 +19,7 @@ func consumer(c store.Change) string {
 	return ""
 }
 
-// amountOf returns how much a row consumes, or will once the hosts have acted, in a unit of its own kind.
+// amountOf returns how much a row consumes or is about to consume. The unit depends on the type of the row.
 func amountOf(table string, row any) (account string, amount int) {
 	one := map[bool]int{true: 1}
 	switch x := row.(type) {

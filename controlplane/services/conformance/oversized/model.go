@@ -1,5 +1,5 @@
 // Package oversized builds large, deep and repetitive requests for any action, from AWS's API models. Tests and benchmarks
-// send them to a Mica of their own, to check that a request's cost stays in proportion to its size.
+// send them to their own server, to check that a request's cost stays in proportion to its size.
 package oversized
 
 import (
