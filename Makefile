@@ -6,7 +6,7 @@ PACKAGES    ?= ./...
 # Packages or long tests that run at once. Many tests wait, so three keep two cores busy; more only slow emulated guests down.
 TEST_P      ?= 3
 TEST_FLAGS  ?=
-TESTRUN      = $(GO) run ./internal/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
+TESTRUN      = $(GO) run ./internal/test/testrun -mica bin/mica -p $(TEST_P) -minutes $(or $(MINUTES),0) -flags "$$TEST_FLAGS"
 VERSION     ?= $(shell deploy/version.sh)
 LDFLAGS      = -s -w -X main.version=$(VERSION)
 
@@ -35,7 +35,7 @@ check: node ## run gofmt, go vet and staticcheck; check the import rules and the
 	@out=$$(gofmt -l $$(git ls-files -co --exclude-standard '*.go')); if [ -n "$$out" ]; then echo "gofmt -w these:"; echo "$$out"; exit 1; fi
 	deploy/timed.sh vet $(TOOL) vet $(PACKAGES)
 	deploy/timed.sh staticcheck $(GO) run $(STATICCHECK) $(PACKAGES)
-	$(GO) test -count=1 ./internal/archtest
+	$(GO) test -count=1 ./internal/test/archtest
 	cd controlplane/console && $(GO) run ./generate -check
 
 node:
@@ -74,7 +74,7 @@ test-short: ## run the tests that need neither root nor guests
 
 bench: guests build ## (root) run the benchmarks against their baselines, and print one JSON line each
 	@deploy/install-packages.sh bench >&2
-	@$(GO) run ./internal/bench
+	@$(GO) run ./internal/test/bench
 
 # A seed is a cluster of its own under faults and calls that follow from the seed; MICA_SEED=n runs one alone.
 SEEDS   ?= 1000
@@ -86,16 +86,16 @@ soak-host: guests node
 	deploy/install-packages.sh $(basename $(notdir $(wildcard deploy/packages/long-*.txt)))
 
 soak: soak-host ## (root) run the fault tests: up to SEEDS clusters within MINUTES, RUNS host failures, GUESTS guests
-	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/nemesis
-	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/clustertest
+	MICA_SEEDS=$(SEEDS) MICA_MINUTES=$(or $(MINUTES),60) $(GO) test -count=1 -timeout 0 -run 'TestSeeds|TestScenarios' -v ./internal/test/nemesis
+	$(GO) test -count=$$(( $(SEEDS) / 20 + 3 )) -timeout 0 -run 'TestKillLeaderUnderLoad|TestOneToken|TestLeaderPaused|TestRollingRestart' -v ./internal/test/clustertest
 	MICA_SEEDS=$$(( $(SEEDS) / 20 + 6 )) $(GO) test -count=1 -timeout 0 ./controlplane/state/consensus
 	MICA_DECISIONS=100000 $(GO) test -count=1 -timeout 0 -run TestTwoImplementationsAgree -v ./controlplane/services/iam/policy
 	$(GO) test -count=1 -timeout 0 -run TestTheLargest -v ./controlplane/services/conformance
-	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/labtest
-	$(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/e2e
-	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/e2e
-	$(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/e2e ./hostagent/hypervisor/libvirt
-	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/e2e
+	MICA_ISOLATED_RUNS=$(RUNS) MICA_LAB_GUESTS=$(GUESTS) $(GO) test -count=1 -timeout 0 -v ./internal/test/labtest
+	$(GO) test -count=1 -timeout 0 -run 'TestFastLaunch|TestPackerBuildsDebian' -v ./internal/test/e2e
+	$(GO) test -count=1 -timeout 0 -run TestSDKs -v ./internal/test/e2e
+	$(GO) test -count=5 -timeout 0 -run 'TestVolumeIsUsedBeforeItIsLoaded|TestGuestMetrics|TestLoad$$' -v ./internal/test/e2e ./hostagent/hypervisor/libvirt
+	MICA_IMAGE_ALL=1 MICA_IMAGE_GUESTS="bookworm trixie" $(GO) test -count=1 -timeout 0 -run TestImageFormats -v ./internal/test/e2e
 
 FUZZ_TIME ?= 30s
 fuzz: ## run each fuzz test of PACKAGES for FUZZ_TIME; make test runs only their seed inputs
@@ -106,7 +106,7 @@ fuzz: ## run each fuzz test of PACKAGES for FUZZ_TIME; make test runs only their
 	done
 
 mutants: ## (root) inject known bugs one at a time, and check that the tests find each
-	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutantsOf -v ./internal/mutanttest
+	MICA_TEST_GROUP=mutants $(GO) test -count=1 -timeout 0 -run TestMutantsOf -v ./internal/test/mutanttest
 
 soak-all: soak-host build ## (root) repeat the tests with the race detector until one fails
 	@n=0; while CGO_ENABLED=1 $(GO) test -race -count=1 -p $(TEST_P) -timeout 0 $(TEST_FLAGS) $(PACKAGES); do n=$$((n+1)); echo "soak: $$n rounds passed"; done
@@ -114,7 +114,7 @@ soak-all: soak-host build ## (root) repeat the tests with the race detector unti
 SHOTS ?= shots
 console-shots: test-ready ## (root) save screenshots of the web console in the directory SHOTS
 	deploy/install-packages.sh long-console
-	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/e2e
+	MICA_TEST_GROUP=console MICA_SHOTS=$(abspath $(SHOTS)) $(GO) test -count=1 -timeout 30m -v -run TestConsoleShots ./internal/test/e2e
 
 demo: ## (root) install the required packages, start Mica and launch a Debian instance
 	deploy/demo.sh
@@ -134,7 +134,7 @@ update-keys: ## update the condition keys of all actions, and the actions of AWS
 		-policies ../../iam/testdata/aws_managed.tsv
 
 docs: generate ## regenerate the generated documentation
-	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestReferencePages' ./internal/archtest ./controlplane/services/conformance ./cmd/mica
+	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestReferencePages' ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
 dist: build ## build the binary and a Debian package in dist/; DIST_ARCH=arm64 or amd64 cross-compiles
 ifeq ($(DIST_ARCH),)

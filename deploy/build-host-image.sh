@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds the disk of a Debian 13 host for internal/hosttest: systemd, AppArmor, the distribution's kernel, sshd, and the
+# Builds the disk of a Debian 13 host for internal/test/hosttest: systemd, AppArmor, the distribution's kernel, sshd, and the
 # packages that Mica's package depends on and recommends. Mica itself is not installed.
 #
 #   deploy/build-host-image.sh OUT.qcow2       as root on Debian; needs mmdebstrap, e2fsprogs and qemu-utils

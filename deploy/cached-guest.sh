@@ -4,7 +4,7 @@
 #   deploy/cached-guest.sh tiny|tiny-ssh|tiny-arm64|installer|debian|debian-no-aslr|host
 #
 # The cache is $MICA_CACHE or ~/.cache/mica: NAME.qcow2 with NAME.key beside it, the hash of what the image is made from.
-# The image host is the machine of internal/hosttest. It comes with host.vmlinuz and host.initrd.
+# The image host is the machine of internal/test/hosttest. It comes with host.vmlinuz and host.initrd.
 # The image installer comes with installer.iso.
 # Any number of callers may ask at once: one builds, the others wait.
 set -euo pipefail

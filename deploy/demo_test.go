@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // demo runs a script with the demo's functions, in dir. Unsetting SECONDS makes it a plain variable: time passes only when

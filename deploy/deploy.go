@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 //go:embed build-debian-image.sh debian-guest build-tiny-guest.sh build-tiny-arm64-guest.sh tiny-guest

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func run(t *testing.T, name string, args ...string) string {

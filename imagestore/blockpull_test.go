@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // pulls has QEMU bring a volume over from a server's socket, as it does while a guest has it, and kills it as soon as it is done.

@@ -18,7 +18,7 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // Ceph names a pool of RBD images, and how to reach it.

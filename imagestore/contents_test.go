@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // What a disk must have, and what people import by mistake, each as raw and as qcow2.

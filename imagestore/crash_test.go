@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestMain lets a test run this binary again as a process that does one operation

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func sharedStore(t *testing.T, dir, host string, c Ceph) *Store {

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/diskfile"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/diskfile"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 type member struct {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // FuzzDescriptions covers what an import reads besides the disk's format: an OVF descriptor, and the boot records.

@@ -20,8 +20,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/diskfile"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/diskfile"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // lure is what hostile files try to reach: a file and a web server of the test's own.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // The ISOs are made by xorriso, so their boot catalogs are those of real installers.

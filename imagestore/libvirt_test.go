@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/guestimg"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // domain is as little of a guest as boots: the overlay of an image, both with their

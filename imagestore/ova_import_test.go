@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // descriptorText returns a file of testdata after replacing pairs of texts.

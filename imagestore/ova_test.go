@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestAnExportedOVAHasItsDisk(t *testing.T) {

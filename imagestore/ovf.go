@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // maxDescriptor is the size of the largest OVF descriptor that is read. License texts make some a few hundred KiB.

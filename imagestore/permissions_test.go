@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // What users of the machine can read of an image: members of QEMU's group do, others do not,

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // CreateFilled makes a volume of a raw disk that qemu-img reads at a URL, such as one of NBD, and that

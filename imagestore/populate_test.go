@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // A volume that rests on a server is used at once, and needs none once it was completed: encrypted or not.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // moveExtension is what the name of the file ends in that has the number of the move by which a

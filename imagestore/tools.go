@@ -10,7 +10,7 @@ import (
 )
 
 // Tools reads and changes the contents of qcow2 files. The store decides which files exist, and makes them durable.
-// The real implementation runs qemu-img. Clusters in simulated time use internal/simqemu.
+// The real implementation runs qemu-img. Clusters in simulated time use internal/test/simqemu.
 type Tools interface {
 	// Check reads all tables of an image whose header is known to be harmless.
 	Check(ctx context.Context, image *os.File) error

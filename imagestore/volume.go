@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // volumeClusterBits is qcow2's default, 64 KiB: an L2 table of one cluster maps 512 MiB.

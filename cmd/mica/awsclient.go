@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/useragent"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // awsClient calls the API as an account's user, from any machine. newAWSClient finds its endpoint and credentials.

@@ -19,7 +19,7 @@ import (
 	"gopkg.in/ini.v1"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/internal/redirect"
+	"github.com/micacloud/mica/internal/net/redirect"
 )
 
 // clientFlags adds the flags that choose the endpoint and the credentials.

@@ -16,10 +16,10 @@ import (
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/hostagent/snapshot"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/daemon"
-	"github.com/micacloud/mica/internal/seal"
 )
 
 // cloudRestore is one run of `mica backup restore`.

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/billing/report"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 )
 
 func classCommand() *cobra.Command {

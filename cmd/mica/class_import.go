@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/classes"
-	"github.com/micacloud/mica/controlplane/classes/roster"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 	"github.com/micacloud/mica/internal/daemon"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
-	"github.com/micacloud/mica/internal/pki"
 )
 
 func clusterBackupCommand() *cobra.Command {

@@ -13,7 +13,7 @@ import (
 
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/course"
 	"github.com/micacloud/mica/controlplane/services/course"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func courseCommand() *cobra.Command {

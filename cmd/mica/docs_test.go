@@ -23,8 +23,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/services/ec2"
-	"github.com/micacloud/mica/hostagent/metrics"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/agent/metrics"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // snippet is a piece of code in a document: a line of a block, or a span.

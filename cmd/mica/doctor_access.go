@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 // permissionChecks returns a warning for each resource or policy whose permissions do not work as its owner expects.

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 

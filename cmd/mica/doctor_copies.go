@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/copies"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 // copiesChecks reports volumes whose files are missing, and machines whose loss would destroy data.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 func TestInventoryCheck(t *testing.T) {

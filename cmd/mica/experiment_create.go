@@ -16,8 +16,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // defaultExperimentRole is the role that the command and the console create for templates that name no role.

@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"net/url"
 
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // queryAction calls an action of IAM or STS.

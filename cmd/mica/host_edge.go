@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 // showEdge prints a host's lines about its connection to the outside.

@@ -19,8 +19,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/cpuarch"
-	"github.com/micacloud/mica/internal/download"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/net/download"
 )
 
 func imageCommand() *cobra.Command {

@@ -18,7 +18,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/internal/download"
+	"github.com/micacloud/mica/internal/net/download"
 )
 
 // importURL makes an AMI of what a URL has. All that can be wrong without the file is found

@@ -13,8 +13,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/download"
+	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/net/download"
 )
 
 // firstAnswer is how long a site may take to send its list of checksums, which is a few

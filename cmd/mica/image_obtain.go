@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 // catalogVariable returns the catalog file that the environment names.

@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 // imageCloud returns a cloud whose catalog has demo/1, demo/2 and broken. The images are given oldest first.

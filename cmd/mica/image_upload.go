@@ -25,8 +25,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 const (

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 	"github.com/micacloud/mica/internal/daemon"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pasted"
 )
 
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/daemon"
 )
 

@@ -10,9 +10,9 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // initHost is a directory with a settings file whose data directory is inside it.

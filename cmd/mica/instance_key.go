@@ -21,7 +21,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // defaultKeys are ssh's default identities of the types that EC2 supports, in order of preference.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // launchLAN is the part of a launch that puts the instance on a LAN.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/customtype"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/customtype"
 )
 
 // plainType matches EC2's general families. It leaves out types with extras, such as bare metal, and the operator's own.

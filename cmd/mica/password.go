@@ -14,7 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/micacloud/mica/deploy"
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 func passwordCommand() *cobra.Command {

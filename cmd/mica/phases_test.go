@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 )
 
 // TestPhasesAgree: both sides of the protocol number phases and name causes alike,

@@ -13,8 +13,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/internal/daemon"
-	"github.com/micacloud/mica/internal/seal"
 )
 
 func sealKeysCommand() *cobra.Command {

@@ -13,7 +13,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/instancesnapshot"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 // snapshotClient is an API client with the workflows for instance snapshots, which report their steps on standard error.

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/internal/guestconn"
+	"github.com/micacloud/mica/internal/net/guestconn"
 )
 
 func tunnelCommand() *cobra.Command {

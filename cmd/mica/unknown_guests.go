@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/hostagent/assigned"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 	"github.com/micacloud/mica/internal/daemon"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/billing/report"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 )
 
 func usageCommand() *cobra.Command {

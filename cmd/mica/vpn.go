@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"github.com/micacloud/mica/internal/vpnca"
+	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
 var (

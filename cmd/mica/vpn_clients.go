@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/vpnca"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
 // vpnParameters is the path in Parameter Store below which each endpoint has its CA, and a record of each client.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/vpnca"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
 // vpnTag marks the endpoints that `mica vpn` has created.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // RunLimits are the operator's limits on an account's instances, as durations such as "8h". An empty string is no limit.

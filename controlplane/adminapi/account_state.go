@@ -3,10 +3,10 @@ package adminapi
 import (
 	"net/http"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // AccountStatus says whether an account can be used, and why not.

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // NewKey is an account's new root key, whose secret is shown here and never again, and what became of

@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/backup"
-	"github.com/micacloud/mica/controlplane/billing/advice"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/compute/rebalance"
@@ -24,7 +23,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/advice"
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
 )
 
 // Advice is the advice for one account or for all accounts, with the largest saving first.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/backup"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 func (a *API) registerBackups(handle func(pattern string, h http.HandlerFunc)) {

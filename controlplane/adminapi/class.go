@@ -9,12 +9,12 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/micacloud/mica/controlplane/classes"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // PathClasses lists and creates classes. The routes of one class are below it.

@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"github.com/micacloud/mica/controlplane/classes"
-	"github.com/micacloud/mica/controlplane/classes/roster"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // RosterImport is a request to make a class match a roster. It succeeds for all students or for none.

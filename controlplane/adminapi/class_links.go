@@ -7,12 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/classes"
+	"github.com/micacloud/mica/controlplane/adminapi/safecsv"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/safecsv"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // LinkOptions describe new sign-in links.

@@ -10,16 +10,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/accountname"
-	"github.com/micacloud/mica/controlplane/billing/budget"
-	"github.com/micacloud/mica/controlplane/classes"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // classroom is the operator's API with a class named "c".

@@ -7,16 +7,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/accounts"
-	"github.com/micacloud/mica/controlplane/billing/budget"
-	"github.com/micacloud/mica/controlplane/billing/ledger"
-	"github.com/micacloud/mica/controlplane/billing/price"
-	"github.com/micacloud/mica/controlplane/billing/report"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 )
 
 // ClassView is a class with the settings that apply to each student.

@@ -4,7 +4,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 // NodeView is a NUMA node of a host, with what dedicated guests hold of it. CPU lists have the form "0-3,8".

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/retire"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // registerHostData adds the routes that move or give up a host's data. A preview has its own route, because an older server

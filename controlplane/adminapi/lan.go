@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // PathLANs lists and creates LANs. Below a LAN's name, /change takes a LANChange, and /remove deletes the LAN.

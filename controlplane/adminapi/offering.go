@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/tunnels"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Path is a walk from one thing to another, with what names its hops on hosts.

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // pathAddress resolves a DNS name as the source of a path would. Without ipv6, it prefers IPv4. It takes the lowest

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // PathPrices returns the Prices, and takes a PriceChange with PUT.

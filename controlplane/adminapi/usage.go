@@ -8,15 +8,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/ledger"
-	"github.com/micacloud/mica/controlplane/billing/price"
-	"github.com/micacloud/mica/controlplane/billing/report"
+	"github.com/micacloud/mica/controlplane/adminapi/safecsv"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
-	"github.com/micacloud/mica/internal/safecsv"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // UsageReport is the response of GET /v1/usage. The query has from and to (the first and the last day), account, class,

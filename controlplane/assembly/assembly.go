@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/server"
-	"github.com/micacloud/mica/controlplane/billing/ledger"
-	"github.com/micacloud/mica/controlplane/classes"
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/compute/control"
 	"github.com/micacloud/mica/controlplane/compute/cpumodel"
@@ -29,6 +27,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
 )
 
 // Config is what differs between servers: whom they know, and what is outside of them.

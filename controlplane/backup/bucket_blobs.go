@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/backup/archive"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/backup/archive"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
 )
 
 // neededArchives returns the manifests of all backups and of a running restore, by folder.

@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects/objectstest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
 )
 
 func TestMain(m *testing.M) {

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/backup/archive"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
 )
 
 // checkBucket reads a backup's archive of a bucket and records the outcome. It skips blobs that were read after since.

@@ -26,11 +26,11 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	repo "github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/backupkey"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/backupkey"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/relaunch"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // A copy is made by EC2's own actions in the original's account, so quotas and placement apply as to any launch.

@@ -18,10 +18,10 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/backupkey"
-	"github.com/micacloud/mica/internal/longlock"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/longlock"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // backupTags let accounts find the snapshots of backups, as they find those of a lifecycle policy.

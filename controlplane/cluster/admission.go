@@ -5,7 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // MemberView is a member as `mica cluster members` shows it.

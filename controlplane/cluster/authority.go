@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // KeepsAuthority returns an error if a server of a cluster has lost the authority: with a new

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/bench/raftbench"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/bench/raftbench"
 )
 
 // TestReplayedReplacementsChangeNothing: a server that starts sees every replacement of the authority

@@ -15,7 +15,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // LogMark is what a server keeps beside the folder of its log, to notice when that is lost:

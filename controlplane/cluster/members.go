@@ -16,9 +16,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 const pathAnnounce = "/v1/peer/announce"

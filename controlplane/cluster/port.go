@@ -12,8 +12,8 @@ import (
 
 	"google.golang.org/grpc/credentials"
 
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // handshakeLimit is how long a caller may take to say who it is; handshakes is how

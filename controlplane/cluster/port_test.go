@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func authority(t *testing.T) *pki.Authority {

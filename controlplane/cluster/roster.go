@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // A server that starts has an old state, or none, until somebody leads, and servers have to know

@@ -11,8 +11,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 type callerKey struct{}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // An upgrade replaces the program of one machine after the other. As long as an older schema

@@ -15,8 +15,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // Config is what the console stands on.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Gate has the limits that each account has in the API. See server.Server.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/coder/websocket"
 
-	"github.com/micacloud/mica/internal/guestconn"
+	"github.com/micacloud/mica/internal/net/guestconn"
 )
 
 // guestParts are the parts of a guest that a page can be joined to.

@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/crypto/bcrypt"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // passwordConfig makes cloud-init set the password of the image's default user. cloud-init recognizes a hash by its

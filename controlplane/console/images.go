@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // listCatalog lists the images that ImportImage can import by name.

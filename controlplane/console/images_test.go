@@ -19,7 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // A file is stored only for a request that ImportImage accepts, and only if all of it arrives.

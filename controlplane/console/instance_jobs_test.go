@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/instancesnapshot"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 func TestShownJobs(t *testing.T) {

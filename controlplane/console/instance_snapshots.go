@@ -10,8 +10,8 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/instancesnapshot"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 // snapshotRequest is the input of the handlers in this file. A POST has it as JSON, and other requests in the query.

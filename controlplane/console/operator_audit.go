@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/internal/useragent"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // OperatorCall is a change that the operator requested from the console or with a command, for the audit trail.

@@ -3,7 +3,7 @@ package console
 import (
 	"net/http"
 
-	"github.com/micacloud/mica/controlplane/classes/roster"
+	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
 )
 
 // rosterRoute is the only operator route whose request contains a file.

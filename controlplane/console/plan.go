@@ -8,10 +8,10 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Preview tells what a call means and what it would do, and changes nothing.

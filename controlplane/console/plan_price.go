@@ -1,9 +1,9 @@
 package console
 
 import (
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
 )
 
 // launchPrice is what a launch would cost at On-Demand prices.

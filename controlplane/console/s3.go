@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/internal/useragent"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // s3URL returns the S3 URL that a page asks for. The parameter Path has BUCKET/KEY, because browsers and routers would

@@ -15,13 +15,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/useragent"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 const (

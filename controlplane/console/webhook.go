@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/micacloud/mica/internal/internet"
+	"github.com/micacloud/mica/internal/net/internet"
 )
 
 // webhookLookup limits the DNS lookup of a webhook's host.

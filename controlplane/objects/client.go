@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Stores reaches the engines. Router implements it.

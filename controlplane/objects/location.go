@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // StoreIDFile is the file in a directory that has the store's ID.

@@ -1,10 +1,10 @@
 package services
 
 import (
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 )
 
 // Remover returns the remover of accounts for the services with a configuration.

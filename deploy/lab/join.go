@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // upLimit is how long a cluster may take to be whole: libvirt's first start asks QEMU

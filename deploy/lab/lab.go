@@ -27,7 +27,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // Switch is the name of the node that the others are wired to.

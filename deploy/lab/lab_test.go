@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/harness"
+	"github.com/micacloud/mica/internal/test/harness"
 
-	"github.com/micacloud/mica/internal/guestimg"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // patience bounds waits: a machine may be slow, and busy with other tests.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // Mica's firewall rules match PREFIX-+, and its taps begin with "micat".

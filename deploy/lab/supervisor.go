@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // restart is how long a unit that ended stays down, as in Mica's systemd units.

@@ -15,10 +15,10 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
-	"github.com/micacloud/mica/hostagent/simdisk"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

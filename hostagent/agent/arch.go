@@ -3,7 +3,7 @@ package agent
 import (
 	"slices"
 
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 // featuresOfArch adjusts a host's features to the architecture of its guests.

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc/connectivity"
 	"google.golang.org/grpc/status"
 
-	"github.com/micacloud/mica/hostagent/logspool"
+	"github.com/micacloud/mica/hostagent/network/logspool"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"google.golang.org/grpc"
 
-	"github.com/micacloud/mica/hostagent/console"
+	"github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"

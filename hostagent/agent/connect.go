@@ -10,10 +10,10 @@ import (
 
 	"google.golang.org/grpc"
 
-	"github.com/micacloud/mica/hostagent/balancer"
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/clientvpn"
-	"github.com/micacloud/mica/hostagent/hostdev"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/host/hostdev"
+	"github.com/micacloud/mica/hostagent/network/balancer"
+	"github.com/micacloud/mica/hostagent/network/clientvpn"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
 )

@@ -4,8 +4,8 @@ import (
 	"os"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/console"
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/guest/console"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
 // said returns the end of an instance's console, and when something was last said there.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 )
 
 // fetchPatience is for how long an image may fail to come before its boots are given up

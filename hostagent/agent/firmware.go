@@ -8,11 +8,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/firmware"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/uefivars"
+	"github.com/micacloud/mica/internal/guest/uefivars"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

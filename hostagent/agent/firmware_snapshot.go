@@ -7,10 +7,10 @@ import (
 	"os"
 	"slices"
 
-	"github.com/micacloud/mica/hostagent/firmware"
+	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/uefivars"
+	"github.com/micacloud/mica/internal/guest/uefivars"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/firmware"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/testkit"
-	"github.com/micacloud/mica/internal/uefivars"
+	"github.com/micacloud/mica/internal/guest/uefivars"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

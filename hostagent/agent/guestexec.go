@@ -7,8 +7,8 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/failpoint"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/base/failpoint"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

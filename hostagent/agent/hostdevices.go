@@ -5,7 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/hostagent/hostdev"
+	"github.com/micacloud/mica/hostagent/host/hostdev"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

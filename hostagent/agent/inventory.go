@@ -7,7 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

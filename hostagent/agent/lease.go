@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/guardian"
+	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/hostagent/assigned"
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/console"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/proto/agentpb"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"google.golang.org/grpc"
 
-	"github.com/micacloud/mica/hostagent/assigned"
-	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

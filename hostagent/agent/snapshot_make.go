@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/proto/agentpb"

@@ -10,12 +10,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/longlock"
-	"github.com/micacloud/mica/internal/loop"
+	"github.com/micacloud/mica/internal/base/longlock"
+	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

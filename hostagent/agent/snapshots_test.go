@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/sim"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

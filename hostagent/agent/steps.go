@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

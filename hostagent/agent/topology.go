@@ -1,7 +1,7 @@
 package agent
 
 import (
-	"github.com/micacloud/mica/hostagent/topology"
+	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

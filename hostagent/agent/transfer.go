@@ -10,11 +10,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/download"
-	"github.com/micacloud/mica/internal/loop"
+	"github.com/micacloud/mica/internal/base/loop"
+	"github.com/micacloud/mica/internal/net/download"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/download"
+	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/net/download"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

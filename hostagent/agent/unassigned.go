@@ -1,7 +1,7 @@
 package agent
 
 import (
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/assigned"
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/hostnet"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

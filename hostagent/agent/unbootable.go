@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/console"
-	"github.com/micacloud/mica/hostagent/firmware"
+	"github.com/micacloud/mica/hostagent/guest/console"
+	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -9,12 +9,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/blockserver"
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/storage/blockserver"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/loop"
+	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -11,13 +11,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/assigned"
-	"github.com/micacloud/mica/hostagent/boot"
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/failpoint"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

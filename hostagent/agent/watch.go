@@ -10,7 +10,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/netplane/kernel/probe"
 	"github.com/micacloud/mica/proto/agentpb"
 )

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/boot"
-	"github.com/micacloud/mica/hostagent/console"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/accel"
 	"github.com/micacloud/mica/proto/agentpb"

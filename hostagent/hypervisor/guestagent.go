@@ -3,7 +3,7 @@ package hypervisor
 import (
 	"context"
 
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 // GuestAgents is a hypervisor that can reach qemu-guest-agent in its guests.

@@ -3,7 +3,7 @@ package hypervisor
 import (
 	"strings"
 
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 // Nesting says whether a guest sees the processor's virtualization extensions (svm or vmx).

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func run(t *testing.T, name string, args ...string) string {

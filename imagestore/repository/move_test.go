@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestCopySyncsAllBlocksBeforeAnyManifest(t *testing.T) {

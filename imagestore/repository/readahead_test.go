@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // countedDisk opens a snapshot of data, and counts the reads of its blocks.

@@ -15,11 +15,11 @@ import (
 	sd "github.com/coreos/go-systemd/v22/daemon"
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/hostagent/serverlink"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/hostagent/agent/serverlink"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

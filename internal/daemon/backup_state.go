@@ -10,11 +10,11 @@ import (
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/hostagent/snapshot"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/backupkey"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // newBackups connects the backups to this server.

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/blockserver"
-	"github.com/micacloud/mica/hostagent/systemd"
+	"github.com/micacloud/mica/hostagent/storage/blockserver"
+	"github.com/micacloud/mica/internal/child/systemd"
 )
 
 // RunBlockServer runs `mica blocks` until ctx ends or no volume needs it any more.

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/micacloud/mica/hostagent/systemd"
-	"github.com/micacloud/mica/hostagent/systemd/systemdtest"
+	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/internal/child/systemd/systemdtest"
 )
 
 func TestTheBlockServerStopsAfterTheGuests(t *testing.T) {

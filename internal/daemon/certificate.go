@@ -11,9 +11,9 @@ import (
 
 	"golang.org/x/crypto/acme"
 
-	"github.com/micacloud/mica/hostagent/dns"
-	"github.com/micacloud/mica/hostagent/doctor"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/hostagent/network/dns"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // PathCertificateChecks is where the operator's socket reports on the certificates that the server uses.

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
 
-	"github.com/micacloud/mica/internal/acmehttp"
+	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
 // acmeCertificates gets and renews a certificate for each name with the TLS-ALPN-01 challenge. Orders run in the background,

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // certificateFiles is the owner's certificate. Each use reads the files again. That costs little beside a handshake, and

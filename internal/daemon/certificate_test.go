@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/doctor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func certificatePair(t *testing.T, name string) (cert, key string) {

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/join"
 )
 
 // PathJoining is where the operator's socket describes how other machines join (GET), and opens the cluster port (POST).

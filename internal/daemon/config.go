@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/trail"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
-	"github.com/micacloud/mica/hostagent/bgp"
+	"github.com/micacloud/mica/hostagent/network/bgp"
 )
 
 // Config holds the settings that an operator can choose. A field's tag names its flag, which is declared in

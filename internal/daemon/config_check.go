@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 var (

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/hostagent/bgp"
-	"github.com/micacloud/mica/hostagent/hostnet"
+	"github.com/micacloud/mica/hostagent/network/bgp"
+	"github.com/micacloud/mica/hostagent/network/hostnet"
 	"github.com/micacloud/mica/netplane/plan"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/micacloud/mica/internal/join"
+	"github.com/micacloud/mica/internal/crypto/join"
 )
 
 // GlobalFlags declares --config and the settings that every command has.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // settings are what all servers of a cluster have in common, by the names of the flags.

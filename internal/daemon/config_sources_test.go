@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // load runs `mica up`'s configuration with flags, as main would, up to the check.

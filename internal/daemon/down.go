@@ -7,12 +7,12 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/micacloud/mica/hostagent/balancer"
-	"github.com/micacloud/mica/hostagent/bgp"
-	"github.com/micacloud/mica/hostagent/clientvpn"
+	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/libvirt"
-	"github.com/micacloud/mica/hostagent/topology"
+	"github.com/micacloud/mica/hostagent/network/balancer"
+	"github.com/micacloud/mica/hostagent/network/bgp"
+	"github.com/micacloud/mica/hostagent/network/clientvpn"
 	"github.com/micacloud/mica/netplane/kernel"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // guestCertificate selects the certificate for a guest's connection. Only connections through an interface endpoint get

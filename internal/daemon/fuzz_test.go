@@ -6,14 +6,14 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/hostagent/bgp"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/backupkey"
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
-	"github.com/micacloud/mica/internal/cpuset"
-	"github.com/micacloud/mica/internal/customtype"
-	"github.com/micacloud/mica/internal/download"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/hostagent/network/bgp"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/aws/customtype"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/crypto/backupkey"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/guest/cpuset"
+	"github.com/micacloud/mica/internal/net/download"
 )
 
 // FuzzShortValues covers the small parsers of settings, tags and names. What they accept must survive being written again.

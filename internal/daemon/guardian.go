@@ -4,7 +4,7 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/micacloud/mica/hostagent/guardian"
+	"github.com/micacloud/mica/hostagent/guest/guardian"
 )
 
 // guardianFolder is where agent and guardian meet.

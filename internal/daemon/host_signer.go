@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/cluster"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // hostSigner issues the certificates of the hosts that run in a server's process, so that they join its cluster without a token.

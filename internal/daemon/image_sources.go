@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 // catalog reads the image catalog. The file is read for each request, so changes to it need no restart.

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/micacloud/mica/controlplane/services/instanceconnect"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/guestconn"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/net/guestconn"
 )
 
 // toGuest joins a path of the operator's socket, which finds the leader, and so the guest's host, from any server.

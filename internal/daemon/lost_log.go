@@ -9,10 +9,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/hostagent/agent"
-	"github.com/micacloud/mica/hostagent/serverlink"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/join"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/hostagent/agent/serverlink"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // findLog makes sure that this server has the log that it had. One of several that has lost

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/micacloud/mica/hostagent/serverlink"
+	"github.com/micacloud/mica/hostagent/agent/serverlink"
 )
 
 // hostOf returns the servers of the cluster that `mica agent` made this machine a host of;

@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/hostagent/doctor"
-	"github.com/micacloud/mica/internal/acmehttp"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
 // PathNameChecks is where the operator's socket reports on the DNS listener, delegations and requested certificates.

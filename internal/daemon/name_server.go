@@ -11,7 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/hostagent/dns"
+	"github.com/micacloud/mica/hostagent/network/dns"
 )
 
 // serveNames answers on --listen-dns until ctx ends.

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 func (c *Config) settingsFile() string { return filepath.Join(c.DataDir, "settings.json") }

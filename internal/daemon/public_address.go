@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/hostagent/dns"
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/hostagent/network/dns"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // PathConsoleAddress is where the operator's socket says at which address a browser finds the web console.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestConsoleAddress(t *testing.T) {

@@ -17,10 +17,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/failpoint"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/failpoint"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // A data directory that `mica backup restore` has written has a file that says how far it came. Until a server has

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // RunServer runs `mica server` until ctx ends. It takes the flags and not a Config, because joining a cluster changes the settings.

@@ -34,9 +34,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/seal"
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/crypto/seal"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // serverProcess is a running server: all of `mica server`, and the control plane of `mica up`.

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/controlplane/services/logs"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 // The folders of telemetry in a server's data directory.

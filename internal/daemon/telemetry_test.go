@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
-	"github.com/micacloud/mica/hostagent/doctor"
+	"github.com/micacloud/mica/hostagent/host/doctor"
 )
 
 func TestDoctorReportsDamagedTelemetry(t *testing.T) {

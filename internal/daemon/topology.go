@@ -3,9 +3,9 @@ package daemon
 import (
 	"log/slog"
 
-	"github.com/micacloud/mica/hostagent/doctor"
-	"github.com/micacloud/mica/hostagent/topology"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/hostagent/host/topology"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 // hostTopology returns this machine's topology with the dedicated cores set aside. If sysfs is unreadable, the host has

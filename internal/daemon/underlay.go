@@ -6,8 +6,8 @@ import (
 	"net/netip"
 
 	"github.com/micacloud/mica/hostagent/agent"
-	"github.com/micacloud/mica/hostagent/migrate"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/hostagent/guest/migrate"
+	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
 // tunnelOverhead is what VXLAN adds to a packet over IPv4.

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/console"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/iam"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // PathLogin is where the operator's socket gives out links to the web console.

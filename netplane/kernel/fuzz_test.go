@@ -3,7 +3,7 @@ package kernel
 import (
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func FuzzSavedTables(f *testing.F) {

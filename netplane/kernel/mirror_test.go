@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )

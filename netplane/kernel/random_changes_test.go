@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // botocore is a running signer of the AWS CLI's own library.

@@ -8,7 +8,7 @@ import (
 	"fmt"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // FromStore finds access keys in the rows of a store. It reads what is here, without

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Identity is who signed a request, and for what.

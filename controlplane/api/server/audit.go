@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"github.com/micacloud/mica/controlplane/api/trail"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Auditor writes calls down.

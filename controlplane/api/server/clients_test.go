@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // endpoints starts the server on HTTP and HTTPS and returns both URLs and the CA file.

@@ -13,7 +13,7 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/datachannel"
+	"github.com/micacloud/mica/internal/aws/datachannel"
 )
 
 // OpenSession connects to the data channel of a Session Manager session.

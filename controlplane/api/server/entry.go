@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // enter takes a slot. It comes after the signature is checked, so that a client that cannot sign, or sends slowly, does not

@@ -18,9 +18,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/failpoint"
-	"github.com/micacloud/mica/internal/useragent"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/failpoint"
+	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // exchange is one request and its answer.

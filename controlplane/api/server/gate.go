@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 )
 
 // Every way into the server takes an authenticated caller through the steps of this file before it parses a body: actions,

@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/pki"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func listenLocal(t *testing.T) net.Listener {

@@ -28,8 +28,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const account = "123456789012"

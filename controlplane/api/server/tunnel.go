@@ -15,8 +15,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // Tunnels are how Amazon's client reaches a guest by an instance connect endpoint: a WebSocket at a presigned URL, whose

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // Call is a call as the front leaves it: what becomes a record is worked out later.

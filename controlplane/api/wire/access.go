@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // Access is what a call is about to do, as policies speak of it.

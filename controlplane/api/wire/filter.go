@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // The limits on filters of one request (EC2 user guide, "List and filter your

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 type fruit struct {

@@ -6,7 +6,7 @@ import (
 	"iter"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // PageLimits says how a Describe may be asked for pages.

@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 var testLimits = PageLimits{Min: 5, Max: 1000, NotWithIDs: "instancesSet"}

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/query"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Tag is a tag of a request, whatever the service calls its members.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // extentsPerPart makes parts of up to 1 GiB, because an external store limits the size of a request. Tests lower it.

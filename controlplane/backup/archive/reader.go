@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/micacloud/mica/internal/longlock"
+	"github.com/micacloud/mica/internal/base/longlock"
 )
 
 // cacheSize bounds the packs in memory. Neighbouring keys can be in packs of many different backups.

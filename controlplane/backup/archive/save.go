@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // ErrUnreadable says that Save failed because of the bucket, and not because of the repository.

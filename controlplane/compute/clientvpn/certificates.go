@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // maxRevoked is EC2's limit on the entries of a revocation list.

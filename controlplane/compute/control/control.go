@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/loop"
+	"github.com/micacloud/mica/internal/base/loop"
 )
 
 // Control runs the loops.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -23,8 +23,8 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/pki"
+	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

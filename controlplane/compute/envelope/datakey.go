@@ -10,7 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // A volume and the snapshots that share blocks with it have one data key. The blocks are sealed with that, and the

@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // Maintain does what time brings: it deletes keys whose wait is over, gives new material to those that rotate by themselves,

@@ -24,7 +24,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/internet"
+	"github.com/micacloud/mica/internal/net/internet"
 )
 
 // Route 53's limits, from "How Amazon Route 53 determines whether a health check is healthy".

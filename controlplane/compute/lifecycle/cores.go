@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 // Nothing counts dedicated cores or huge pages. What is free follows from the host's nodes and from the boots and stray

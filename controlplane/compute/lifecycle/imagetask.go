@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // TasksShown is for how long a task that imported or exported images is shown after its end.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // maxOVADisks bounds the number of disks that a host may report. It equals imagestore.MaxDisks.

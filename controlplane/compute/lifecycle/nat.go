@@ -8,7 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // Boxes is the table of a NAT gateway, an instance connect endpoint or a node of a load balancer or VPC endpoint: all are work

@@ -11,7 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // SnapshotReport is what a host says of a snapshot that it makes or removes.

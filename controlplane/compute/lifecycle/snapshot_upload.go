@@ -7,7 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // OpenSnapshot begins a snapshot whose blocks its user sends. The caller has filled in whose it is, its size, what its

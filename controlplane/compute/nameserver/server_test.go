@@ -18,7 +18,7 @@ import (
 	ns "github.com/micacloud/mica/controlplane/compute/nameserver/nameservertest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 // Architectures are the architectures for which publishers have images.

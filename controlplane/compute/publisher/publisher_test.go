@@ -5,7 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 func TestEveryCatalogImageHasAPublisher(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Limits are what an instance's tags ask for. A zero value is no limit.

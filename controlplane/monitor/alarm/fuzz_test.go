@@ -3,7 +3,7 @@ package alarm
 import (
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func FuzzRule(f *testing.F) {

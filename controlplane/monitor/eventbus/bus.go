@@ -9,7 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/cron"
+	"github.com/micacloud/mica/internal/aws/cron"
 )
 
 // Bus brings events to targets, on the leader.

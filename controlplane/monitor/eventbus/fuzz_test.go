@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/eventbus/pattern"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // The lines are an event, a pattern, a path and a template.

@@ -18,8 +18,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/internet"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/net/internet"
 )
 
 // ErrFinal says that another try would fail as well.

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // lockWait is how long the child of a killed server may take to release its lock.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // The engine is unavailable during an inspection, so only a full inspection may take as long as it needs.

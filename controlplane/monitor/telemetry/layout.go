@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 const (

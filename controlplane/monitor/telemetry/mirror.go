@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // batch is a set of samples or log events that are written together.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/VictoriaMetrics/VictoriaMetrics/lib/mergeset"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // maxReason bounds the length of a reason in reports. The engines' messages can quote whole blocks.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
 // Names in a store's folder.

@@ -22,7 +22,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/redirect"
+	"github.com/micacloud/mica/internal/net/redirect"
 )
 
 const (

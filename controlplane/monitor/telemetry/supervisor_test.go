@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestMain can act as a server for TestAKilledServerLeavesNoChild: it writes a round, stops its child, prints the

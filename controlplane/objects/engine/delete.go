@@ -12,7 +12,7 @@ import (
 	"github.com/versity/versitygw/backend"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (f *folder) DeleteObject(ctx context.Context, in *s3.DeleteObjectInput) (*s3.DeleteObjectOutput, error) {

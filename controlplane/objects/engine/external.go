@@ -17,7 +17,7 @@ import (
 	"github.com/versity/versitygw/s3response"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // external is versitygw's proxy to another S3 store. Each of Mica's buckets is a bucket there.

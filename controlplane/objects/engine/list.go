@@ -17,7 +17,7 @@ import (
 	"github.com/versity/versitygw/s3response"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 var skippedDirs = []string{objects.ReservedSegment}

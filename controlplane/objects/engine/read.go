@@ -11,7 +11,7 @@ import (
 	"github.com/versity/versitygw/s3response"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // shownVersion returns the version ID for the response to a read. A bucket that never had versioning shows none.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 const (

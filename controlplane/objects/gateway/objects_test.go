@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 func TestKeysAreStoredExactlyOrRefused(t *testing.T) {

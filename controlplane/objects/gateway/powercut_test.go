@@ -16,7 +16,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/controlplane/objects"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // disk is an ext4 file system in a file. It is mounted so that it writes nothing early on a program's behalf.

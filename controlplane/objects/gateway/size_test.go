@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func TestBucketsAreMeasuredForTheLedger(t *testing.T) {

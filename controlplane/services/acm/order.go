@@ -22,7 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/acmehttp"
+	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
 // keyGenerators has the algorithms that ACM offers for requested certificates.

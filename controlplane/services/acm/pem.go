@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
 // maxChain certificates may come with one.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/controlplane/accounts"
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/billing/budget"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 )
 
 // Guard has the limits of a cloud.

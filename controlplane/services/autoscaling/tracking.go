@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // A policy that tracks a target adds instances after three periods above it, and removes some after fifteen below nine tenths of it.

@@ -9,12 +9,12 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/budgets"
-	"github.com/micacloud/mica/controlplane/billing/budget"
-	"github.com/micacloud/mica/controlplane/billing/report"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (a api) describeBudget(c *action.Call, in *budgets.DescribeBudgetRequest) (*budgets.DescribeBudgetResponse, error) {

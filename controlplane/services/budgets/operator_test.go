@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/budget"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/budget"
 )
 
 const launch = `ec2:RunInstances {"ImageId":"$image","InstanceType":"t3.nano","MinCount":1,"MaxCount":1%s}`

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Labels are composed in two steps. labelMetrics fills in what a query says before the queries are evaluated, so that

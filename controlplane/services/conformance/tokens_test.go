@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/vpnca"
+	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
 // preparedEffects are the requests with a client token that need other resources first.

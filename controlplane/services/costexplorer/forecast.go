@@ -6,9 +6,9 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
-	"github.com/micacloud/mica/controlplane/billing/price"
-	"github.com/micacloud/mica/controlplane/billing/report"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 func (a api) getCostForecast(c *action.Call, in *ce.GetCostForecastRequest) (*ce.GetCostForecastResponse, error) {

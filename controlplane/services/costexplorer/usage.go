@@ -7,10 +7,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
-	"github.com/micacloud/mica/controlplane/billing/price"
-	"github.com/micacloud/mica/controlplane/billing/report"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 )
 
 // A report is computed a week or a month at a time, and a page ends after the step that reaches groupsPerPage. The next

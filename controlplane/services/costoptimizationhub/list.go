@@ -10,11 +10,11 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	hub "github.com/micacloud/mica/controlplane/api/wire/gen/costoptimizationhub"
-	"github.com/micacloud/mica/controlplane/billing/advice"
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 var pager = kit.Pager{Max: 1000, Invalid: "ValidationException"}

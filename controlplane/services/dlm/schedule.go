@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/cron"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/cron"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The kinds of policies that are carried out.

@@ -23,8 +23,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/hostagent/snapshot"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/hostagent/storage/snapshot"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The access_*.go files work out which resources and condition keys a request is authorized with. They run only for

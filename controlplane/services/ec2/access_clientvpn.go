@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (r *accessOf) clientVPNKeys(e *model.ClientVPNEndpoint, k conditionKeys) {

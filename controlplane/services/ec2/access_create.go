@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // created adds the resources of a type that a request creates. Their condition keys have the values that the

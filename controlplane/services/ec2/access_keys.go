@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // unsetKeys are the documented condition keys that cannot apply, with the reasons.

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
+	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
 // Zone is an availability zone.

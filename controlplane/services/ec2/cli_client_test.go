@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestEveryActionByCLI calls every action of EC2's with the AWS CLI, as
@@ -54,7 +54,7 @@ func TestEveryActionByCLI(t *testing.T) {
 		}
 	}
 	for a := range c.reg.Actions() {
-		if a.Service == "ec2" { // internal/e2e has the other services
+		if a.Service == "ec2" { // internal/test/e2e has the other services
 			wantCalled(a.Service, a.Name)
 		}
 	}

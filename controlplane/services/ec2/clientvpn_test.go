@@ -30,8 +30,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/vpnca"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/vpnca"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // deviceNames are the names that EC2 accepts for volumes of HVM instances (EC2 user guide, "Device names for volumes").

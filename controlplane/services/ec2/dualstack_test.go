@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // dualStackCloud has a host that carries IPv6, and an IPv6 pool unless pool is empty.

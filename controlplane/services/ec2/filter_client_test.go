@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestFiltersWithBoto3 uses every action on interfaces, ACLs, DHCP options, prefix lists,

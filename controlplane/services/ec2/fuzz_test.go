@@ -3,7 +3,7 @@ package ec2
 import (
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func FuzzPublicKey(f *testing.F) {

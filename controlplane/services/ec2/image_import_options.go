@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/download"
-	"github.com/micacloud/mica/internal/ptr"
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/net/download"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // These tags of an ImportImage request ask for what EC2 has no parameter for. They are read only when the task is created.

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/catalog"
-	"github.com/micacloud/mica/internal/upload"
+	"github.com/micacloud/mica/internal/guest/catalog"
+	"github.com/micacloud/mica/internal/net/upload"
 )
 
 // newImporter returns a caller in a cloud whose catalog has demo/1, and whose host has some features.

@@ -12,9 +12,9 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/customtype"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/customtype"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // This file derives custom instance types, such as custom.3cpu-6gib, from their names. Nothing is stored (ADR 184).

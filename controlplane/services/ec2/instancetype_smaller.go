@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/customtype"
+	"github.com/micacloud/mica/internal/aws/customtype"
 )
 
 // Smaller returns the smaller types of an instance's family that have the same devices and instance store, and allow its

@@ -17,7 +17,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/micacloud/mica/internal/pasted"
+	"github.com/micacloud/mica/internal/crypto/pasted"
 	"golang.org/x/crypto/ssh"
 )
 

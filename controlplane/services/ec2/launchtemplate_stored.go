@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // A launch template stores more than a launch supports. This file decides what a launch does with those members.

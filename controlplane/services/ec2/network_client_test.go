@@ -20,7 +20,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const (

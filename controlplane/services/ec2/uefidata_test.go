@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/uefivars"
+	"github.com/micacloud/mica/internal/guest/uefivars"
 )
 
 // An image says what its guests' UEFI variables begin as, and an instance's host what they are.

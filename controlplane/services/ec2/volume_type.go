@@ -2,8 +2,8 @@ package ec2
 
 import (
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // volumeType is what EC2 takes of a type of volumes: EC2 API reference, CreateVolume.

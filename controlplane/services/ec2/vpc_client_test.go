@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // TestVPCWithBoto3 makes with Amazon's own client, and its waiters, what its users do.

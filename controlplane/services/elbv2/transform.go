@@ -8,9 +8,9 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
-	"github.com/micacloud/mica/internal/ruleregex"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ruleregex"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // regexesOf returns the regular expressions of a condition whose plain values are already in r.

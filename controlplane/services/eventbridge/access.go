@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/events"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/bounded"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 const principal = "events.amazonaws.com"

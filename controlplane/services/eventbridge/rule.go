@@ -12,9 +12,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/cron"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/cron"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // EventBridge's quotas (EventBridge user guide, "Amazon EventBridge quotas").

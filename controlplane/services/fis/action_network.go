@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // The scopes of aws:network:disrupt-connectivity. AWS's scopes for S3 and DynamoDB are missing, because guests reach Mica's

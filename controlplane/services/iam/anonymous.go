@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 var errAnonymous = apierr.WithStatus(http.StatusForbidden, "AccessDenied", "Access denied. The request is not signed, and the resource is not public.")

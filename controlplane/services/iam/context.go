@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // CallerKeys are the condition keys that Mica sets from the caller, its session and the connection, rather than from a

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // TestKeyPolicies: a key's policy and its grants decide with the policies of the caller, for calls of KMS and for those of

@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/internal/proof"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 func TestPasswords(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/crypto/argon2"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Passwords are hashed by Argon2id, with the least parameters that OWASP's cheat sheet on password storage

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/internal/proof"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // guessing counts the wrong passwords and codes of all accounts.

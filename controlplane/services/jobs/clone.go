@@ -16,9 +16,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/relaunch"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/instancesnapshot"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
 // clone is the plan and the record of a clone. It is stored as JSON.

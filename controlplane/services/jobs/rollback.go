@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // A rollback reads all of the snapshot into new volumes while the instance still has its old ones. The old volumes are deleted

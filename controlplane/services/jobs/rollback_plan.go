@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/job"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // tagRollback records a rollback that a client of schema 12 or earlier did not finish. On the instance its value is

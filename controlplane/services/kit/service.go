@@ -22,8 +22,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

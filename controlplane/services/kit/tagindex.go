@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // TagIndex lists a service's taggable resources, and changes their tags by ARN.

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 const symmetric = kms.EncryptionAlgorithmSpecSYMMETRICDEFAULT

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 var tagRule = kit.TagRule{Invalid: "TagException", TooMany: "LimitExceededException"}

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // resources returns the group or stream of a request, and the role or key that it names. As at AWS, a group is

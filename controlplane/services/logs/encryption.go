@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // A group has one data key for each KMS key that was ever associated with it. An encrypted message is stored as the ID

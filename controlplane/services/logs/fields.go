@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 var (

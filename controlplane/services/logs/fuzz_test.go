@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // The first line is a filter pattern, and the rest is an event.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // pattern is a filter pattern: terms, a condition on JSON, or fields between spaces.

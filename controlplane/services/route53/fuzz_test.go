@@ -3,7 +3,7 @@ package route53
 import (
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func FuzzName(f *testing.F) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/route53"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 var (

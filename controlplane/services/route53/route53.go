@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/route53"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // DefaultNameServer is in new zones until the operator names the name servers. No resolver can follow a delegation to it.

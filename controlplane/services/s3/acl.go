@@ -6,7 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/s3"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // The ACLs that a bucket can have. Neither grants access: the second one is for server access logs, which do not exist.

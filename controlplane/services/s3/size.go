@@ -8,12 +8,12 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/billing/ledger"
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // sizeLoop measures each bucket every four hours, for the usage ledger. A measurement visits every object.

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // tagKey is S3's own name for aws:ResourceTag.

@@ -7,13 +7,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	sp "github.com/micacloud/mica/controlplane/api/wire/gen/savingsplans"
-	"github.com/micacloud/mica/controlplane/billing/commitment"
-	"github.com/micacloud/mica/controlplane/billing/price"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 const (

@@ -10,12 +10,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	sp "github.com/micacloud/mica/controlplane/api/wire/gen/savingsplans"
-	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 const service = "savingsplans"

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The bounds of a recovery window, in days. The longest is the default.

@@ -7,8 +7,8 @@ import (
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func noValue(by, name string) error {

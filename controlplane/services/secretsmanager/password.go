@@ -8,7 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The types of characters in a password.

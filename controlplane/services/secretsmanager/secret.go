@@ -9,8 +9,8 @@ import (
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // suffixLength is the number of random characters at the end of an ARN. They keep a policy for a deleted secret from

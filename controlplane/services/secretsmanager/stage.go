@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The staging labels that have a meaning.

@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/servicequotas"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 var pager = kit.Pager{Max: 100, Invalid: "IllegalArgumentException", BadToken: "InvalidPaginationTokenException"}

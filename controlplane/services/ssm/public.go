@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // publicRoot is where public parameters are. Nobody writes them: they follow from the images.

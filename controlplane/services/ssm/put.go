@@ -8,10 +8,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/bounded"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // The limits on parameters (AWS General Reference, "Systems Manager endpoints and quotas").

@@ -27,7 +27,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/sts/issuer"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // provider is an OpenID Connect issuer of the test's own.

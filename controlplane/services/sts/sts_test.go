@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 const account = "123456789012"

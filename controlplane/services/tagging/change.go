@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/tagging"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 var tagRule = kit.TagRule{Invalid: invalidParameter}

@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/tagging"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 const invalidParameter = "InvalidParameterException"

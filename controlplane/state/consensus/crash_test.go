@@ -21,7 +21,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // writerDir makes the test binary a server that writes to a folder until it is killed.

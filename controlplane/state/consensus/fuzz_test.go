@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func FuzzTornSeal(f *testing.F) {

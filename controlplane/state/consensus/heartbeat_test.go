@@ -16,7 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/consensus/simdisk"
-	"github.com/micacloud/mica/internal/simnet"
+	"github.com/micacloud/mica/internal/test/simnet"
 )
 
 // stream is a server's side of the network.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // Secrets are sealed alike on all servers, and open on each, also when another one leads and after a restart.

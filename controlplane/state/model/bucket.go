@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // The values of Bucket.Versioning, which is empty until versioning is first enabled.

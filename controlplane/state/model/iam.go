@@ -3,7 +3,7 @@ package model
 import (
 	"time"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // The kinds of identities, as they stand in ARNs.

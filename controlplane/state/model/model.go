@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // Owned is what every row of a user carries from the start.

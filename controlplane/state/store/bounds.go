@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // A bound says why some tables cannot grow without limit. Every table has exactly one, which a test checks.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/seal"
+	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
 // safe is a row with secrets.

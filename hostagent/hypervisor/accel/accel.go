@@ -21,8 +21,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/micacloud/mica/internal/atomicfile"
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 // Mode is what the operator asks for, and Accel in a Result what is used.

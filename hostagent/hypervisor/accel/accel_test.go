@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const qemu = "qemu-system-x86_64"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor/cores"
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 // probeArch is the architecture of the probe. KVM runs only the host's own; tests run the other under TCG.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/cpuarch"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 func TestARM64Probe(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // Bench is a hypervisor to test, with the hands that reach into its guests.

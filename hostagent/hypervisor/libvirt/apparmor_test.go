@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // guestProfile asks libvirt's own helper what AppArmor lets the QEMU of a definition do with

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // ownRig is a rig on a libvirtd of its own. A libvirtd that starts first asks QEMU

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // A tap is made in the host's namespace, opened while the guest is paused, and moved

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // A running guest gets a disk that it finds by its serial, sees it grow, is held to its limits,

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
+	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/topology"
 )
 
 // Options say where libvirtd is and how patient to be. Zero fields take the default.

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	said "github.com/micacloud/mica/hostagent/console"
-	"github.com/micacloud/mica/hostagent/firmware"
+	said "github.com/micacloud/mica/hostagent/guest/console"
+	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // uefi gives a guest the machine's firmware, with variables and a TPM of its own.

@@ -5,8 +5,8 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/topology"
 )
 
 // sharedLoad limits a host's load to what ordinary guests can use. Otherwise idle dedicated cores, or a board's other

@@ -9,7 +9,7 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/failpoint"
+	"github.com/micacloud/mica/internal/base/failpoint"
 	"libvirt.org/go/libvirtxml"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 const (

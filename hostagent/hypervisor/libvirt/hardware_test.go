@@ -15,7 +15,7 @@ import (
 	"libvirt.org/go/libvirtxml"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const amd, intel = "AuthenticAMD 25-1-1", "GenuineIntel 6-85-7"

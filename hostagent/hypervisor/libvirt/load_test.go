@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/hostagent/internal/socket"
 	"github.com/micacloud/mica/imagestore/blocks"
 	"github.com/micacloud/mica/imagestore/repository"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // lines is a disk of 64 MiB where each MiB begins with a line of its own. Until gate is closed, each read from the offset slowFrom on

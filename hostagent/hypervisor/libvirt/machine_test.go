@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/cpuarch"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 func TestMachinesOf(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	golibvirt "github.com/digitalocean/go-libvirt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 const aaHelper = "/usr/lib/libvirt/virt-aa-helper"

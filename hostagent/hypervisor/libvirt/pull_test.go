@@ -17,7 +17,7 @@ import (
 	golibvirt "github.com/digitalocean/go-libvirt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // pullBench is a guest with a root disk and three disks that load slowly. The guest stays paused, so it needs little CPU.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/ids"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // others starts further guests, which run.

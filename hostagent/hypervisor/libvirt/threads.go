@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 // pinHelperThreads moves all threads of a guest's QEMU except its vCPUs to some CPUs.

@@ -11,7 +11,7 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/atomicfile"
+	"github.com/micacloud/mica/internal/base/atomicfile"
 	"libvirt.org/go/libvirtxml"
 )
 

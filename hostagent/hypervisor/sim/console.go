@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
 // maxLog bounds a simulated console's log, as virtlogd bounds a real one: nobody is shown more.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/internal/cpuset"
+	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
 // coresFree refuses dedicated cores that another guest still has, as the libvirt driver does. The caller holds h.mu.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
 var _ hypervisor.Migrator = (*Hypervisor)(nil)

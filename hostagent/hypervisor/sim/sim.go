@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
 // Options say how the simulation behaves.

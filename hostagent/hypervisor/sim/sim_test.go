@@ -12,7 +12,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/hypervisor/hypervisortest"
-	"github.com/micacloud/mica/hostagent/simdisk"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
 func spec(dir string, epoch int64) hypervisor.Spec {

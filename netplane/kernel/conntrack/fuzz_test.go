@@ -3,7 +3,7 @@ package conntrack
 import (
 	"testing"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // The kernel writes the attributes, but a guest writes the packet in a report of a rejection.

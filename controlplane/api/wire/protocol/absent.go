@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // absentVersions names the AWS services that Mica lacks, but that sign like a service that Mica has. Only the

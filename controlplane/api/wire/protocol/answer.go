@@ -6,7 +6,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/document"
 	"github.com/micacloud/mica/controlplane/api/wire/xmlenc"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Output is what a handler answers: a generated structure, which writes its members in the

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // refusals has the codes that services have for what is refused before a handler runs, where

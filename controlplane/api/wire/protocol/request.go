@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/wire/query"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Request is a call as its protocol carries it, before the action's own type has read it.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/document"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Route is how REST calls an action.

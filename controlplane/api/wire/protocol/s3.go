@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // S3 is the name of S3 in signatures. Its variant of REST-XML has other routes, root elements and error codes.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Limits on the shape of a request. EC2 documents 1,000 ids a call; the others

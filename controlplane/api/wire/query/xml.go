@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // maxElements has room for Route 53's largest batch of changes. An element costs more than a value of JSON.

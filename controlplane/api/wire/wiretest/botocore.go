@@ -18,7 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/members"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/models"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 //go:embed botocore.py

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 // Pattern is a compiled event pattern.

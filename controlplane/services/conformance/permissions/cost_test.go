@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/conformance/oversized"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/test/testkit"
 )
 
 // costlier has the requests that may allocate more than boundedtest.Limit: a pattern of their names, their limit, and the reason.

@@ -17,7 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // front is the API server of a world, with an audit trail and a log. Its transactions are discarded, so every request finds

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/savingsplans"
-	"github.com/micacloud/mica/controlplane/billing/commitment"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
 )
 
 func init() {

@@ -1,6 +1,6 @@
 package permissions
 
-import "github.com/micacloud/mica/internal/arn"
+import "github.com/micacloud/mica/internal/aws/arn"
 
 func init() {
 	fixtures["servicequotas"] = func(w *world) {

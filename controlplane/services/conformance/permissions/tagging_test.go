@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/tagging"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // The tagging API must list every resource whose tags a policy can see, and change each one only with its service's permission.

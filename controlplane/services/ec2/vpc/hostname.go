@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // label is a part of a host name (RFC 1123, 2.1).

@@ -13,7 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/ec2test"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 func TestEnsureAccountNetwork(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/ec2test"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func TestCreateSecurityGroup(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/micacloud/mica/internal/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 // largest is a managed policy as large as IAM takes it, all of it one sort of pattern.

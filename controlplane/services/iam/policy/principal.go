@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // PrincipalKind says what sort of caller one is.

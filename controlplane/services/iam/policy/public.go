@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // Public reports whether a resource policy allows something to the principal "*", without a condition that limits the

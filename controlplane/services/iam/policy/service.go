@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/internal/arn"
+	"github.com/micacloud/mica/internal/aws/arn"
 )
 
 // SetTime sets the keys of the current time.

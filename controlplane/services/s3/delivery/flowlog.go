@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/services/s3/delivery/parquet"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/parquet"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/micacloud/mica/internal/bounded"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/base/bounded"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 // Parameter is the declaration of a parameter.

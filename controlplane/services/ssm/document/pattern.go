@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/micacloud/mica/internal/bounded"
+	"github.com/micacloud/mica/internal/base/bounded"
 )
 
 const (

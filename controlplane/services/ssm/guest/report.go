@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 const (

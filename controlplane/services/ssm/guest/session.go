@@ -9,8 +9,8 @@ import (
 	"regexp"
 
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
-	"github.com/micacloud/mica/internal/datachannel"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/aws/datachannel"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 var (

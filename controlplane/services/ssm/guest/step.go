@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 var (

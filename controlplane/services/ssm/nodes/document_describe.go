@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func documentOwner(d *model.SSMDocument) string { return cmp.Or(d.Account, "Amazon") }

@@ -16,9 +16,9 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/guestexec"
-	"github.com/micacloud/mica/internal/guestexec/guestexectest"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/guest/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec/guestexectest"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

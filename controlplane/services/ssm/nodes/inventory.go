@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // storeReport keeps what an inventory or patch step has found. It returns guest.ErrMalformed before it writes anything.

@@ -14,7 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/guestexec"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/guestexec"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
 // pingEvery is AWS's interval for an online guest. Other guests are asked each time the loop looks at all keys.

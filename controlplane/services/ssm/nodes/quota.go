@@ -3,7 +3,7 @@ package nodes
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // The quotas on commands and sessions are Mica's own.

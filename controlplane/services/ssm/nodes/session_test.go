@@ -25,8 +25,8 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/guestexec"
-	"github.com/micacloud/mica/internal/testkit"
+	"github.com/micacloud/mica/internal/guest/guestexec"
+	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 

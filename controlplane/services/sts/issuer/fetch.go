@@ -15,7 +15,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/internal/internet"
+	"github.com/micacloud/mica/internal/net/internet"
 )
 
 const (

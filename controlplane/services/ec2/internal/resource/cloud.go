@@ -6,8 +6,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/internal/apierr"
-	"github.com/micacloud/mica/internal/ptr"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // Cloud is the part of the operator's configuration that all EC2 actions use.

@@ -2,7 +2,7 @@ package resource
 
 import (
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // The id kinds of VPN resources, and of exclusions from VPC Block Public Access.

@@ -2,7 +2,7 @@ package resource
 
 import (
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/ids"
+	"github.com/micacloud/mica/internal/aws/ids"
 )
 
 // The resource types of traffic mirroring.

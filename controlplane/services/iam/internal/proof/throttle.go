@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/internal/apierr"
+	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
 // Throttle slows down repeated attempts at a password or code. It is in the memory of the leader, which checks them all.

@@ -1,0 +1,177 @@
+package accounts
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/objects"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/failpoint"
+)
+
+const (
+	defaultBatch = 200
+	// A removal that waits for hosts looks again after a tenth of the time that it has taken so far, within these limits.
+	minPause, maxPause = 100 * time.Millisecond, 5 * time.Second
+)
+
+// Remover carries out deletions and resets on the leader. It keeps nothing in memory.
+type Remover struct {
+	// Objects reaches the stores of S3 objects.
+	Objects objects.Stores
+	// EnsureAccount creates the default VPCs of an account that was reset.
+	EnsureAccount func(tx *store.Tx, account string) error
+	// Batch limits the resources that one transaction changes, and the objects that one Step deletes. Zero is 200.
+	Batch int
+}
+
+// Loop returns the control loop, whose keys are the accounts that are being deleted or reset.
+func (r *Remover) Loop() reconcile.Loop {
+	return reconcile.Loop{Name: "account removal", Keys: removing, Hint: hintAccount, Do: r.Step, Rarely: 600, Workers: 4, Timeout: time.Minute}
+}
+
+func removing(v store.View) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for a := range store.Accounts.List(v) {
+			if a.Removing() && !yield(a.ID) {
+				return
+			}
+		}
+	}
+}
+
+func hintAccount(_ store.View, w store.Write, hint func(string)) {
+	if was, is, _ := store.Accounts.In(w); is.Removing() && !was.Removing() {
+		hint(is.ID)
+	}
+}
+
+// Step does one batch of an account's removal. It returns when to call it again, or zero if the removal is complete.
+func (r *Remover) Step(ctx context.Context, db store.DB, account string, now time.Time) (time.Duration, error) {
+	var busy bool
+	err := update(ctx, db, account, func(tx *store.Tx, a *model.Account) (err error) {
+		busy, err = r.removeRows(tx, a)
+		return err
+	})
+	failpoint.Hit("accounts.batch")
+	v := db.Stale()
+	a := store.Accounts.Get(v, account)
+	if !a.Removing() {
+		return 0, err
+	}
+	if b := store.Buckets.First(v, "account", account); b != nil && err == nil && !busy {
+		busy, err = true, r.removeBucket(ctx, db, b)
+	}
+	if problem := problemOf(err); problem != a.Removal.Problem {
+		err = errors.Join(err, update(ctx, db, account, func(tx *store.Tx, a *model.Account) error {
+			a.Removal.Problem = problem
+			return store.Accounts.Put(tx, a)
+		}))
+	}
+	if busy {
+		return time.Millisecond, err
+	}
+	return min(max(now.Sub(a.Removal.Began)/10, minPause), maxPause), err
+}
+
+// update runs a transaction with a copy of an account's row, if the account is still being removed.
+func update(ctx context.Context, db store.DB, account string, fn func(*store.Tx, *model.Account) error) error {
+	return db.Update(ctx, store.Meta{Action: "RemoveAccountResources", Actor: "control"}, func(tx *store.Tx) error {
+		if a := store.Accounts.Get(tx, account); a.Removing() {
+			return fn(tx, new(*a))
+		}
+		return nil
+	})
+}
+
+func problemOf(err error) string {
+	if err == nil {
+		return ""
+	}
+	return fmt.Sprintf("%.500s", err)
+}
+
+// removeRows runs one pass, and reports whether its batch was full.
+func (r *Remover) removeRows(tx *store.Tx, a *model.Account) (full bool, err error) {
+	awaited := a.Removal.Snapshots
+	p := &pass{Tx: tx, account: a, left: cmp.Or(r.Batch, defaultBatch)}
+	switch done, err := p.run(); {
+	case err != nil:
+		return false, err
+	case done:
+		return false, r.finish(tx, a)
+	case !slices.Equal(awaited, a.Removal.Snapshots):
+		return p.full, store.Accounts.Put(tx, a)
+	}
+	return p.full, nil
+}
+
+// finish ends a removal, in the transaction that found nothing else left. Until now, DefaultNetworks has kept the leader
+// from creating new default VPCs, and ClassMembers has kept the account's class from being removed.
+func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
+	if err := deleteNow(tx, store.DefaultNetworks, store.DefaultNetworks.Prefix(tx, "id", a.ID)); err != nil {
+		return err
+	}
+	if !a.Removal.Reset {
+		return errors.Join(store.ClassMembers.Delete(tx, a.ID), store.Accounts.Delete(tx, a.ID))
+	}
+	fresh := &model.Account{
+		ID: a.ID, Name: a.Name, Alias: a.Alias, Created: a.Created, Limited: a.Limited, QuotaSchema: a.QuotaSchema,
+		Suspension: a.Suspension, LastReset: tx.Now(),
+	}
+	return errors.Join(store.Accounts.Put(tx, fresh), r.EnsureAccount(tx, a.ID))
+}
+
+// removeBucket deletes a batch of a bucket's objects. Once the bucket is empty, it deletes the bucket and then its row.
+func (r *Remover) removeBucket(ctx context.Context, db store.DB, b *model.Bucket) error {
+	gone, err := r.emptyBucket(ctx, objects.Bucket{Bucket: b, Stores: r.Objects})
+	switch {
+	case apierr.Is(err, "NoSuchBucket"): // an earlier attempt did not get to the row
+	case err != nil:
+		return fmt.Errorf("delete the bucket %s: %w", b.Name, err)
+	case !gone:
+		return nil
+	}
+	return update(ctx, db, b.Account, func(tx *store.Tx, _ *model.Account) error {
+		if now := store.Buckets.Get(tx, b.Name); now == nil || now.ID != b.ID {
+			return nil
+		}
+		return store.Buckets.Delete(tx, b.Name)
+	})
+}
+
+// emptyBucket deletes a batch of versions and uploads. If none is left, it removes the bucket from its store.
+func (r *Remover) emptyBucket(ctx context.Context, b objects.Bucket) (gone bool, err error) {
+	left := cmp.Or(r.Batch, defaultBatch)
+	for history, err := range b.Histories(ctx, "") {
+		if err != nil {
+			return false, err
+		}
+		for _, v := range slices.Backward(history) {
+			_, err := b.Call(ctx, objects.ForVersion("DeleteObject", http.MethodDelete, v.Key, v.ID), nil)
+			if left--; err != nil || left == 0 {
+				return false, err
+			}
+		}
+	}
+	uploads, err := b.Uploads(ctx)
+	if err != nil {
+		return false, err
+	}
+	for _, u := range uploads {
+		err := b.Abort(ctx, u)
+		if left--; err != nil || left == 0 {
+			return false, err
+		}
+	}
+	return true, b.Remove(ctx)
+}

@@ -1,0 +1,62 @@
+package serverlink
+
+import (
+	"encoding/pem"
+	"errors"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// TestWhomAHostListensTo: nobody who was removed, and no server by another key than the cluster
+// says. What it has learned outlives its agent.
+func TestWhomAHostListensTo(t *testing.T) {
+	ca, err := pki.Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	_, err = pki.Join(dir, func(csr []byte) (leaf, root []byte, err error) {
+		leaf, err = ca.Sign(csr, pki.Identity{Role: pki.RoleHost, ID: "host-1"}, time.Hour)
+		block, _ := pem.Decode(ca.PEM())
+		return leaf, block.Bytes, err
+	})
+	if err == nil {
+		err = (&Link{dir: dir}).save()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	log := slog.New(slog.DiscardHandler)
+	u, err := Open(dir, log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	servers := []*agentpb.Server{{Id: "server-1", Address: "a:1", Keys: []string{"k"}}, {Id: "server-2", Address: "b:1"}}
+	u.Found(&agentpb.Servers{Servers: servers, Removed: []string{"server-3", "host-3"}, Authorities: []string{ca.Digest()}})
+	u.Found(&agentpb.Servers{Servers: servers}) // a follower that says who leads
+	if u, err = Open(dir, log); err != nil {
+		t.Fatal(err)
+	}
+	for who, ok := range map[pki.Identity]bool{
+		{Role: pki.RoleServer, ID: "server-1", Key: "k"}: true, {Role: pki.RoleServer, ID: "server-1", Key: "forged"}: false,
+		{Role: pki.RoleServer, ID: "server-2", Key: "any"}: true, {Role: pki.RoleServer, ID: "server-new", Key: "any"}: true,
+		{Role: pki.RoleServer, ID: "server-3", Key: "k"}: false, {Role: pki.RoleHost, ID: "host-3", Key: "k"}: false, {Role: pki.RoleHost, ID: "host-2", Key: "k"}: true,
+	} {
+		if err := u.Accept(who); (err == nil) != ok || who.ID == "host-3" && !errors.Is(err, ErrRemoved) {
+			t.Errorf("%v with the key %q: %v", who, who.Key, err)
+		}
+	}
+	if err := Forget(dir); err != nil {
+		t.Fatal(err)
+	}
+	if err := u.Accept(pki.Identity{Role: pki.RoleServer, ID: "server-1", Key: "new"}); err != nil {
+		t.Errorf("the operator's word: %v", err)
+	}
+	if !u.Knows(ca.Digest()) || u.Knows("another") {
+		t.Error("which cluster it is in is not known")
+	}
+}

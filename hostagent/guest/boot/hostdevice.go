@@ -1,0 +1,187 @@
+package boot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/micacloud/mica/hostagent/host/hostdev"
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// The steps that follow a USB device of a running guest to its new address.
+const (
+	OpUnplugUSB Op = "unplug-usb" // remove a device that has left its address
+	OpPlugUSB   Op = "plug-usb"   // give the guest the device at its present address
+)
+
+// The moments that those steps add to the timeline.
+const (
+	StepUSBLost    = "usb-disconnected"
+	StepUSBPlugged = "usb-reconnected"
+)
+
+// deviceDelays is how often a start is put off for a host device before the boot fails. The pauses add up to about a
+// minute, which a USB device may need to appear after the host boots.
+const deviceDelays = 5
+
+var (
+	errDeviceTaken = errors.New("is in use by another guest")
+	errHasDevices  = errors.New("the guest has host devices, whose state cannot be saved or moved")
+)
+
+// starting are the host devices of the guests that this process is starting. The hypervisor does not list them yet.
+type starting struct {
+	mu sync.Mutex
+	by map[string]string // the instance, by device ID
+}
+
+// claim reserves devices for an instance unless another instance has reserved a device that overlaps with them.
+func (s *starting) claim(instance, id string, overlaps []string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if slices.ContainsFunc(overlaps, func(id string) bool { return s.by[id] != "" && s.by[id] != instance }) {
+		return false
+	}
+	if s.by == nil {
+		s.by = map[string]string{}
+	}
+	s.by[id] = instance
+	return true
+}
+
+func (s *starting) release(instance string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for id, holder := range s.by {
+		if holder == instance {
+			delete(s.by, id)
+		}
+	}
+}
+
+// launchWithDevices is launch for a guest that may have host devices.
+//
+// A device is claimed before the hypervisor is asked who has it, and stays claimed until the hypervisor lists the new
+// guest. Two simultaneous starts therefore cannot both find it free.
+func (t *task) launchWithDevices(ctx context.Context, spec hypervisor.Spec) error {
+	if len(t.want.GetDevices()) == 0 {
+		return t.launch(ctx, spec)
+	}
+	defer t.starting.release(t.instance)
+	for _, want := range t.want.GetDevices() {
+		d, err := t.claimDevice(ctx, want)
+		if err != nil {
+			return t.deviceUnavailable(want, err)
+		}
+		spec.HostDevices = append(spec.HostDevices, d)
+	}
+	return t.Hypervisor.Start(ctx, spec) // saved memory never has these devices
+}
+
+// claimDevice checks that the device is the assigned hardware, and that neither the host nor another guest uses it.
+func (t *task) claimDevice(ctx context.Context, want *agentpb.BootDevice) (hypervisor.HostDevice, error) {
+	if t.Devices == nil {
+		return hypervisor.HostDevice{}, hostdev.ErrMissing
+	}
+	d, overlaps, err := hostdev.Find(t.Devices, want)
+	if err != nil {
+		return d, err
+	}
+	if !t.starting.claim(t.instance, d.ID, overlaps) {
+		return d, errDeviceTaken
+	}
+	guests, err := t.Hypervisor.Observe(ctx, "")
+	for _, g := range guests {
+		for _, has := range g.HostDevices {
+			if g.Instance != t.instance && slices.Contains(overlaps, has.ID) {
+				return d, fmt.Errorf("%w: %s has %s", errDeviceTaken, g.Instance, has.ID)
+			}
+		}
+	}
+	return d, err
+}
+
+// deviceUnavailable turns an error of claimDevice into a delay, and after deviceDelays into the boot's failure.
+// The details name the host's mounts and other accounts' instances, so only the log has them.
+func (t *task) deviceUnavailable(want *agentpb.BootDevice, err error) error {
+	reasons := []error{hostdev.ErrMissing, hostdev.ErrReplaced, hostdev.ErrRefused, errDeviceTaken}
+	at := slices.IndexFunc(reasons, func(reason error) bool { return errors.Is(err, reason) })
+	if at < 0 {
+		return err
+	}
+	t.log().Warn("a guest cannot have a host device", "instance_id", t.instance, "boot", t.want.GetEpoch(), "device", want.GetId(), "why", err)
+	message := fmt.Sprintf("the %s device %s %v", want.GetKind(), want.GetId(), reasons[at])
+	if t.o.Record.Delays < deviceDelays {
+		return fmt.Errorf("%w: %s", hypervisor.ErrPassing, message)
+	}
+	return &Failure{Code: "Server.InsufficientInstanceCapacity", Message: message + "; ask the operator to check `mica host device ls`"}
+}
+
+// observeUSB looks up where the USB devices of a running guest are connected. A device that cannot be looked up is left
+// as it is, and does not keep the guest from being stopped.
+func (e *Executor) observeUSB(want *agentpb.Boot, o *Observed) {
+	if e.Devices == nil || o.Guest == nil || o.Guest.State != hypervisor.Running {
+		return
+	}
+	for _, d := range want.GetDevices() {
+		if d.GetKind() != hostdev.USB {
+			continue
+		}
+		addresses, err := e.Devices.USBAddresses(d.GetId())
+		if err != nil {
+			e.log().Warn("cannot look up a guest's USB device", "instance_id", want.GetInstanceId(), "device", d.GetId(), "err", err)
+			continue
+		}
+		if o.USB == nil {
+			o.USB = map[string][]hypervisor.USBAddress{}
+		}
+		o.USB[d.GetId()] = addresses
+	}
+}
+
+// followUSB gives a running guest its USB devices again after they were reset or reconnected. libvirt does not do that.
+func followUSB(o Observed) []Step {
+	var steps []Step
+	for _, has := range o.Guest.HostDevices {
+		addresses, isUSB := o.USB[has.ID]
+		if !isUSB || slices.Contains(addresses, has.USB) {
+			continue
+		}
+		var do []Step
+		if has.USB != (hypervisor.USBAddress{}) {
+			do = append(do, Step{Op: OpUnplugUSB, Epoch: o.Record.Epoch, USB: has.ID})
+		}
+		if len(addresses) > 0 {
+			do = append(do, Step{Op: OpPlugUSB, Epoch: o.Record.Epoch, USB: has.ID})
+		}
+		if left := o.Held[has.ID].Sub(o.Now); left > 0 && len(do) > 0 {
+			do = append([]Step{{Op: OpWait, After: left, Why: "before retrying " + has.ID}}, do...)
+		}
+		steps = abreast(steps, do)
+	}
+	return steps
+}
+
+// usbStep does OpUnplugUSB or OpPlugUSB. A device that comes back is checked as it is at a start: the host may have
+// mounted it in the meantime.
+func (t *task) usbStep(ctx context.Context, s Step) (err error) {
+	d, state, moment := hypervisor.HostDevice{ID: s.USB}, hypervisor.Gone, StepUSBLost
+	if s.Op == OpPlugUSB {
+		defer t.starting.release(t.instance)
+		at := slices.IndexFunc(t.want.GetDevices(), func(d *agentpb.BootDevice) bool { return d.GetId() == s.USB })
+		if d, err = t.claimDevice(ctx, t.want.GetDevices()[at]); err != nil {
+			return fmt.Errorf("the USB device %s: %w", s.USB, err)
+		}
+		state, moment = hypervisor.Up, StepUSBPlugged
+	}
+	if err := t.Hypervisor.Plug(ctx, t.instance, s.Epoch, d, state); err != nil {
+		return err
+	}
+	t.log().Info("a guest's USB device changed", "instance_id", t.instance, "boot", s.Epoch, "device", s.USB, "change", moment)
+	t.o.Record.mark(moment, t.at, s.USB)
+	return t.save()
+}

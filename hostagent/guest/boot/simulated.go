@@ -1,0 +1,83 @@
+package boot
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
+)
+
+// Simulated returns the records of a simulated host, which are on its disk.
+func Simulated(disk *simdisk.Disk) Records {
+	return &simulated{disk: disk, known: map[string]*Record{}}
+}
+
+// simulated has the records as they were last saved in memory too: each step begins with a look at one.
+type simulated struct {
+	disk  *simdisk.Disk
+	mu    sync.Mutex
+	known map[string]*Record
+}
+
+// Make implements Records.
+func (*simulated) Make(string) error { return nil }
+
+// Load implements Records.
+func (s *simulated) Load(instance string) (*Record, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r := s.known[instance]; r != nil {
+		return r.clone(), nil
+	}
+	f, ok := s.disk.Read(simdisk.Boots + instance)
+	if !ok {
+		return nil, nil
+	}
+	r := &Record{}
+	if err := json.Unmarshal(f.Content, r); err != nil {
+		return nil, fmt.Errorf("boot record %s%s: %w", simdisk.Boots, instance, err)
+	}
+	s.known[instance] = r
+	return r.clone(), nil
+}
+
+// Save implements Records.
+func (s *simulated) Save(r *Record) error {
+	b, err := json.Marshal(r)
+	if err != nil {
+		return fmt.Errorf("boot record: %w", err)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.disk.Write(simdisk.Boots+r.Instance, b); err != nil {
+		return fmt.Errorf("boot record: %w", err)
+	}
+	s.known[r.Instance] = r.clone()
+	return nil
+}
+
+// Forget implements Records.
+func (s *simulated) Forget(instance string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.known, instance)
+	return s.disk.Remove(simdisk.Boots+instance, simdisk.Consoles+instance, simdisk.Deleted+instance)
+}
+
+// Instances implements Records.
+func (s *simulated) Instances() ([]string, error) { return s.disk.Names(simdisk.Boots), nil }
+
+// clone returns a copy that shares nothing that can be changed.
+func (r *Record) clone() *Record {
+	out := *r
+	out.NICs, out.Disks, out.Timeline = slices.Clone(r.NICs), slices.Clone(r.Disks), slices.Clone(r.Timeline)
+	if r.Incoming != nil {
+		out.Incoming = new(*r.Incoming)
+	}
+	if r.Ended != nil {
+		out.Ended = new(*r.Ended)
+	}
+	return &out
+}

@@ -1,0 +1,236 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"regexp"
+	"strings"
+	"syscall"
+
+	"github.com/micacloud/mica/hostagent/network/ntp"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// owner tells whose the guests and networks of the name prefix are.
+func (h *host) owner(_ context.Context, cfg Config) Check {
+	c := Check{Name: "name prefix", Status: Pass, Detail: fmt.Sprintf("%q is not in use on this host", cfg.Prefix)}
+	if o, ok := kernel.HostOwner(cfg.Prefix); ok {
+		c.Detail = fmt.Sprintf("%q is in use by %v", cfg.Prefix, o)
+	}
+	return c
+}
+
+// otherFirewalls looks for chains of other tables that drop what is forwarded for guests. An
+// accept in one of nftables' tables says nothing in another: every one has to let a packet pass.
+func (h *host) otherFirewalls(_ context.Context, cfg Config) Check {
+	c := Check{Name: "other firewalls", Status: Pass, Detail: "no chain outside iptables drops forwarded guest traffic"}
+	names, fixes, err := h.closedChains(cfg.Prefix, func(f kernel.FilterChain) bool {
+		return f.Family == "inet" || f.Family == "ip" && f.Table != "filter" // forwardPolicy checks iptables, and ipv6Outside ip6
+	})
+	if err != nil {
+		c.Status, c.Detail, c.Fix = Warn, err.Error(), "run as root; on a kernel without nf_tables there is nothing to fix"
+		return c
+	}
+	if len(names) > 0 {
+		c.Status = Fail
+		c.Detail = fmt.Sprintf("%s drops packets by default and has no rule for guests: "+
+			"traffic between guests and other networks is blocked, even if iptables and security groups allow it", strings.Join(names, " and "))
+		c.Fix = strings.Join(fixes, "; ")
+	}
+	return c
+}
+
+// closedChains names the selected chains that drop what is forwarded for guests, and returns the commands that open them.
+func (h *host) closedChains(prefix string, selected func(kernel.FilterChain) bool) (names, fixes []string, err error) {
+	list := h.chains
+	if list == nil {
+		list = kernel.FilterChains
+	}
+	chains, err := list(prefix)
+	for _, f := range chains {
+		if !f.Closed || f.Ours || f.Hook != "forward" || !selected(f) {
+			continue
+		}
+		names = append(names, f.String())
+		if f.Table == "firewalld" {
+			fixes = append(fixes, firewalldFix(prefix))
+			continue
+		}
+		links := plan.GatewayPattern(prefix) + "*"
+		fixes = append(fixes, fmt.Sprintf("nft insert rule %[1]s iifname \"%[2]s\" accept; "+
+			"nft insert rule %[1]s oifname \"%[2]s\" accept   (also add the rules to the file that defines the table, such as /etc/nftables.conf; "+
+			"security groups still apply)", f, links))
+	}
+	return names, fixes, err
+}
+
+// firewalldFix lets guests out, and others reach them.
+func firewalldFix(prefix string) string {
+	return fmt.Sprintf("firewall-cmd --permanent --zone=trusted --add-interface=%s+; firewall-cmd --permanent --new-policy=to-guests; "+
+		"firewall-cmd --permanent --policy=to-guests --add-ingress-zone=ANY; firewall-cmd --permanent --policy=to-guests --add-egress-zone=trusted; "+
+		"firewall-cmd --permanent --policy=to-guests --set-target=ACCEPT; firewall-cmd --reload   (security groups still apply)", plan.GatewayPattern(prefix))
+}
+
+// carrierGrade is the range that Tailscale has for its machines.
+var carrierGrade = netip.MustParsePrefix("100.64.0.0/10")
+
+// tailscale looks for Tailscale's rule that drops what comes from its range by any other link.
+func (h *host) tailscale(ctx context.Context, cfg Config) Check {
+	c := Check{Name: "Tailscale", Status: Pass, Detail: "the public address pool does not overlap Tailscale's range"}
+	if !cfg.PublicPool.IsValid() || !carrierGrade.Overlaps(cfg.PublicPool) {
+		return c
+	}
+	if out, err := h.filterRules(ctx, "ts-input"); err != nil || !strings.Contains(out, "-j DROP") {
+		c.Detail = fmt.Sprintf("not running on this host; machines that run Tailscale cannot reach %v", cfg.PublicPool)
+		return c
+	}
+	c.Status = Fail
+	c.Detail = fmt.Sprintf("Tailscale drops packets from %v that arrive on other interfaces (chain ts-input), "+
+		"and the public address pool %v overlaps that range: ", carrierGrade, cfg.PublicPool)
+	order, _ := h.filterRules(ctx, "INPUT")
+	if ours := strings.Index(order, "-j "+strings.ToUpper(cfg.Prefix)+"-INPUT"); ours >= 0 && ours < strings.Index(order, "-j ts-input") {
+		c.Status = Warn
+		c.Detail += "guests are reachable while Mica's rules come before that chain, but restarting Tailscale changes the order for a few seconds"
+	} else {
+		c.Detail += "this host cannot reach its guests"
+	}
+	c.Fix = "choose another range with --public-pool on all servers and hosts; instances get addresses from the new range at their next start"
+	return c
+}
+
+// wayOut looks where packets to the internet go.
+func (h *host) wayOut(ctx context.Context, _ Config) Check {
+	c := Check{Name: "way out", Status: Pass}
+	device := h.deviceTo(ctx, somewhere)
+	if device == "" {
+		c.Status, c.Detail = Warn, "this host has no default route: guests can only reach the host's own networks"
+		c.Fix = "ip route add default via ROUTER   (add it to the network configuration to make it permanent)"
+		return c
+	}
+	c.Detail = "via " + device
+	link, err := h.run(ctx, "ip", "-d", "-o", "link", "show", "dev", device)
+	if err == nil && !strings.Contains(link, "link/ether") && regexp.MustCompile(`link/none|\bwireguard\b|\btun type tun\b`).MatchString(link) {
+		c.Status = Warn
+		c.Detail += ", a VPN: guests' internet traffic goes through the VPN and appears to come from the VPN's address"
+		c.Fix = "if this is not intended, keep the default route on the local router: " +
+			"narrow AllowedIPs in WireGuard, or set pull-filter ignore redirect-gateway in OpenVPN"
+	}
+	return c
+}
+
+// tunnelPort looks who else has the port of the tunnels to other hosts.
+func (h *host) tunnelPort(ctx context.Context, cfg Config) Check {
+	port := cfg.TunnelPort
+	if port == 0 {
+		port = plan.TunnelPort
+	}
+	c := Check{Name: "tunnel port", Status: Pass, Detail: fmt.Sprintf("UDP %d is free for tunnels to other hosts", port)}
+	fix := "if the cluster has more than one host, choose another port with --tunnel-port on this host"
+	if out, err := h.run(ctx, "ip", "-d", "-o", "link", "show", "type", "vxlan"); err == nil {
+		for line := range strings.Lines(out) {
+			if strings.Contains(line, fmt.Sprintf("dstport %d ", port)) {
+				name, _, _ := strings.Cut(strings.TrimSpace(strings.SplitN(line, ":", 3)[1]), "@")
+				c.Status, c.Fix = Warn, fix
+				c.Detail = fmt.Sprintf("UDP %d is also used by another program's tunnel: %s", port, name)
+				return c
+			}
+		}
+	}
+	conn, err := new(net.ListenConfig).ListenPacket(ctx, "udp4", fmt.Sprintf(":%d", port))
+	if err == nil {
+		_ = conn.Close()
+		return c
+	}
+	if !errors.Is(err, syscall.EADDRINUSE) {
+		c.Status, c.Detail, c.Fix = Warn, err.Error(), "run as root"
+		return c
+	}
+	out, _ := h.run(ctx, "ss", "-Hlunp", fmt.Sprintf("sport = :%d", port))
+	if who := regexp.MustCompile(`users:\(\("([^"]+)",pid=(\d+)`).FindStringSubmatch(out); who != nil {
+		c.Status, c.Fix = Warn, fix
+		c.Detail = fmt.Sprintf("UDP %d is in use by %s (process %s): tunnels to other hosts cannot be created", port, who[1], who[2])
+		return c
+	}
+	// A tunnel's own socket belongs to no process, and stays here when its device moves on.
+	c.Detail = fmt.Sprintf("UDP %d is in use by kernel tunnels", port)
+	if h.exists("/run/docker/netns") {
+		c.Status, c.Fix = Warn, fix
+		c.Detail += ", and Docker is running: its overlay networks use the same port"
+	}
+	return c
+}
+
+// seLinux checks that libvirt's log daemon may write where the consoles' logs are.
+func (h *host) seLinux(ctx context.Context, cfg Config) Check {
+	c := Check{Name: "SELinux", Status: Pass, Detail: "not enforcing"}
+	if h.read("/sys/fs/selinux/enforce") != "1" {
+		return c
+	}
+	dir := cfg.DataDir + "/instances"
+	label, err := h.run(ctx, "stat", "-c", "%C", existing(h.path(dir)))
+	c.Detail = fmt.Sprintf("%s is labelled %s", dir, label)
+	if err != nil || !strings.Contains(label, ":virt_log_t") {
+		c.Status = Warn
+		c.Detail += ": virtlogd is not allowed to write console logs there, so they stay empty"
+		c.Fix = fmt.Sprintf("mkdir -p %[1]s; semanage fcontext -a -t virt_log_t '%[1]s(/.*)?'; restorecon -R %[1]s", dir)
+	}
+	return c
+}
+
+// libvirtGuests looks at the service that ends all guests when the host shuts down.
+func (h *host) libvirtGuests(ctx context.Context, _ Config) Check {
+	c := Check{Name: "libvirt-guests", Status: Pass, Detail: "not enabled"}
+	if !h.exists("/run/systemd/system") { // nobody would run it
+		return c
+	}
+	if out, err := h.run(ctx, "systemctl", "is-enabled", "libvirt-guests.service"); err != nil || out != "enabled" {
+		return c
+	}
+	c.Detail = "shuts guests down with the host, before Mica stops"
+	if h.guestsAtShutdown() == "suspend" {
+		c.Status = Warn
+		c.Detail = "libvirt-guests.service saves guest memory when the host shuts down, but Mica does not resume from that state, " +
+			"so guests lose data that was not yet written to disk"
+		c.Fix = "set ON_SHUTDOWN=shutdown in /etc/default/libvirt-guests (Debian, Ubuntu) or /etc/sysconfig/libvirt-guests"
+		return c
+	}
+	if order, err := h.run(ctx, "systemctl", "show", "-p", "Before", "mica.service"); err != nil || !strings.Contains(order, "libvirt-guests.service") {
+		c.Status = Warn
+		c.Detail = "libvirt-guests.service shuts guests down with the host, but Mica is not ordered to stop after it: " +
+			"guests lose DHCP, DNS and metadata while they shut down"
+		c.Fix = "run Mica with the packaged mica.service, or add Before=libvirt-guests.service to your own unit"
+	}
+	return c
+}
+
+// guestsAtShutdown is what libvirt-guests does with guests: shutdown or suspend. Its script has
+// a default, which distributions and versions differ in.
+func (h *host) guestsAtShutdown() (what string) {
+	for _, path := range []string{"/usr/libexec/libvirt-guests.sh", "/usr/lib/libvirt/libvirt-guests.sh", "/etc/sysconfig/libvirt-guests", "/etc/default/libvirt-guests"} {
+		if m := onShutdown.FindStringSubmatch(h.read(path)); m != nil {
+			what = m[1]
+		}
+	}
+	return what
+}
+
+var onShutdown = regexp.MustCompile(`(?m)^ON_SHUTDOWN=["']?(\w+)`)
+
+// clock checks the time that guests get.
+func (h *host) clock(_ context.Context, _ Config) Check {
+	c := Check{Name: "clock", Status: Pass, Detail: "synchronized: guests can use this host as a time source"}
+	ask := h.synchronized
+	if ask == nil {
+		ask = func() (bool, error) { c, err := ntp.HostClock(); return c.Synchronized, err }
+	}
+	if synchronized, err := ask(); err != nil || !synchronized {
+		c.Status = Warn
+		c.Detail = "this host's clock is not synchronized: the time service at 169.254.169.123 reports this, so guests do not use it"
+		c.Fix = "apt-get install chrony   (or systemctl enable --now systemd-timesyncd)"
+	}
+	return c
+}

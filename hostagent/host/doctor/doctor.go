@@ -1,0 +1,153 @@
+// Package doctor finds out whether a host can run guests well, and says what to do
+// where it can't. It changes nothing unless a check's Apply is called.
+package doctor
+
+import (
+	"context"
+	"errors"
+	"net/netip"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/hypervisor/accel"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// Status is the outcome of a check.
+type Status string
+
+// The outcomes. With a WARN Mica works, but slower or with something missing; with a
+// FAIL it doesn't.
+const (
+	Pass Status = "PASS"
+	Warn Status = "WARN"
+	Fail Status = "FAIL"
+)
+
+// Check is one thing looked at.
+type Check struct {
+	Name   string `json:"name"` // a few stable words, such as "libvirt socket"
+	Status Status `json:"status"`
+	Detail string `json:"detail"`        // what was found
+	Fix    string `json:"fix,omitempty"` // what the operator does about it; shell commands where there are any
+	// Fixable says that Apply may do it: it is harmless, and takes no decision away from the operator.
+	Fixable bool `json:"fixable"`
+
+	apply func(context.Context) error
+}
+
+// Apply does what Fix says. Only a Fixable check may be applied.
+func (c Check) Apply(ctx context.Context) error { return c.apply(ctx) }
+
+// Config says which host is looked at, and for what.
+type Config struct {
+	DataDir string
+	RunDir  string // a Mica that runs here already may hold the ports
+	Prefix  string // of host-global names; default "mica"
+
+	Arch  cpuarch.Arch // of guests; default the machine's
+	Cores string       // the setting for cores.Choose
+	QEMU  string       // default the usual name for Arch
+	Accel accel.Mode   // default accel.Auto
+	// AccelCache is where a slow measurement is remembered; empty for nowhere.
+	AccelCache string
+	// DedicatedCPUs is the setting dedicated-cpus; empty uses the setting that the agent last ran with.
+	DedicatedCPUs string
+
+	Listen     []string     // addresses that Mica will listen on; empty ones are left out
+	PublicPool netip.Prefix // routed by this host; zero for none
+	PoolOnLAN  bool         // it is a range of a network of this host
+	BGP        bool         // the host has BGP peers
+
+	// Outside6 applies the settings for IPv6 to the outside to what the host has; nil means off.
+	Outside6   func(kernel.Uplink6) (plan.Outside6, error)
+	VPCs       []netip.Prefix // ranges of VPCs that guests will be in
+	TunnelPort int            // UDP port of tunnels from other hosts; 0 is VXLAN's own
+	StorageDir string         // where images and volumes are, if not in DataDir
+
+	// Server says that this machine is a cluster's server and no host: what guests need is not
+	// looked at.
+	Server bool
+}
+
+// checkLimit bounds each check: one that hangs must not keep the others from speaking.
+const checkLimit = 30 * time.Second
+
+// Run makes all checks, in an order in which a later one rests on the earlier.
+func Run(ctx context.Context, cfg Config) []Check {
+	return run(ctx, cfg, &host{run: command})
+}
+
+func run(ctx context.Context, cfg Config, h *host) []Check {
+	cfg.setDefaults()
+	checks := []func(context.Context, Config) Check{
+		h.privileges, h.owner, h.architecture, h.acceleration, h.kvmGroup, h.qemu, h.peripherals, h.qemuImg, h.libvirtSocket, h.libvirtVersion, h.libvirtGuests, h.uefi, h.confinement, h.appArmor, h.seLinux,
+		h.dedicatedCores, h.cpuWeight,
+		h.bridges, h.portLock, h.tunnels, h.taps, h.sets, h.bridgeFilter, h.forwarding,
+		h.iptables, h.layer2Filters, h.ipv6Filters, h.forwardPolicy, h.otherFirewalls,
+		h.ports, h.tunnelPort, h.publicPool, h.tailscale, h.vpcOverlap, h.wayOut,
+		h.mirroring, h.bgpSessions, h.ipv6Outside,
+		h.hostDevices,
+		h.dataDirPath, h.freeDisk, h.setAside, h.fsyncTime, h.clock,
+	}
+	if cfg.Server {
+		checks = []func(context.Context, Config) Check{h.server, h.privileges, h.qemuImg, h.ports, h.freeDisk, h.fsyncTime, h.clock}
+	}
+	results := make([]Check, len(checks))
+	for i, check := range checks {
+		results[i] = runCheck(ctx, cfg, check)
+	}
+	return results
+}
+
+// runCheck runs one check within checkLimit. If the time runs out, the check's conclusion is dropped: its programs were
+// killed, so their failure says nothing about the host.
+func runCheck(ctx context.Context, cfg Config, check func(context.Context, Config) Check) Check {
+	ctx, cancel := context.WithTimeout(ctx, checkLimit)
+	defer cancel()
+	c := check(ctx, cfg)
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		c.Status, c.Detail, c.apply = Warn, "the check timed out, so the result is unknown", nil
+		c.Fix = "run mica doctor again when the host is less busy"
+		if strings.HasPrefix(c.Name, "libvirt ") || c.Name == "confinement" {
+			c.Detail += ": after it starts, libvirt can take minutes to respond while it probes QEMU"
+			c.Fix = "run mica doctor again once `virsh -c qemu:///system version` responds; if that command hangs, restart libvirtd"
+		}
+	}
+	c.Fixable = c.apply != nil
+	return c
+}
+
+// server says why so little is looked at.
+func (h *host) server(_ context.Context, cfg Config) Check {
+	return Check{Name: "server", Status: Pass, Detail: "the data directory " + cfg.DataDir +
+		" belongs to a cluster server, which runs no guests, so the guest checks are skipped"}
+}
+
+func (c *Config) setDefaults() {
+	if c.Prefix == "" {
+		c.Prefix = "mica"
+	}
+	if c.Accel == "" {
+		c.Accel = accel.Auto
+	}
+	if c.DataDir == "" {
+		c.DataDir = "/var/lib/mica"
+	}
+	if c.RunDir == "" {
+		c.RunDir = "/run/mica"
+	}
+}
+
+// Worst is the gravest status among the checks.
+func Worst(checks []Check) Status {
+	worst := Pass
+	for _, c := range checks {
+		if c.Status == Fail || c.Status == Warn && worst == Pass {
+			worst = c.Status
+		}
+	}
+	return worst
+}

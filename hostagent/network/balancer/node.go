@@ -1,0 +1,197 @@
+// Package balancer runs one node of a load balancer: HAProxy in the node's network namespace, and the health checks that
+// decide which targets it uses. See DESIGN.md.
+package balancer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Config connects a node with its host.
+type Config struct {
+	ID  string
+	Dir string // for HAProxy's files
+	// Wanted returns the description as it is now: the same pointer until it changes.
+	Wanted func() *agentpb.Balancer
+	// InNamespace calls a function in the node's network namespace.
+	InNamespace func(func() error) error
+	Spread      func(plan.Spread) error // sets the kernel's rules for the targets
+	Report      func(*agentpb.NodeStatus)
+	Measured    func(*agentpb.Measurement)
+	WriteLog    func(folder string, lines []string) error
+	Log         *slog.Logger
+}
+
+const (
+	// tick is how often a node looks at its description, and whether HAProxy lives.
+	tick = 200 * time.Millisecond
+	// period is how often it compares HAProxy with the description without a reason, and reads its counters.
+	period = 10 * time.Second
+)
+
+type node struct {
+	Config
+	proxy   haproxy
+	checks  map[string]*checker // by target
+	peers   map[string]*peer    // by host
+	changed atomic.Bool         // a finding of one of those
+	running sync.WaitGroup
+	traffic traffic
+
+	entries    chan logEntry
+	logsChecks atomic.Bool // health check logs are on
+
+	// baseline has HAProxy's statistics at baselineAt, when anomaly mitigation last ran.
+	baseline   map[string]stat
+	baselineAt time.Time
+}
+
+// Run keeps a node as it is described until ctx ends. HAProxy goes on after that: Sweep ends it.
+func Run(ctx context.Context, cfg Config) error {
+	if err := os.MkdirAll(filepath.Join(cfg.Dir, jail), 0o711); err != nil {
+		return err
+	}
+	if err := os.Chmod(cfg.Dir, 0o700); err != nil {
+		return err
+	}
+	n := &node{Config: cfg, proxy: haproxy{cfg.Dir}, checks: map[string]*checker{}, peers: map[string]*peer{}}
+	defer n.running.Wait()
+	if err := n.startLogs(ctx); err != nil {
+		return err
+	}
+	var applied *agentpb.Balancer
+	var looked time.Time
+	var failure error
+	for {
+		now := time.Now().Truncate(period)
+		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || failure == nil && n.proxy.master() == 0) {
+			status := &agentpb.NodeStatus{Id: cfg.ID, Targets: n.check(ctx, b), Silent: n.watchPeers(ctx, b.Peers)}
+			if failure = n.apply(ctx, b, status.Targets); ctx.Err() != nil {
+				return nil
+			} else if failure != nil {
+				cfg.Log.Error("cannot apply the configuration of a load balancer node", "node", cfg.ID, "err", failure)
+				status.Failure = strings.ToValidUTF8(fmt.Sprintf("%.500s", failure.Error()), "?")
+			}
+			cfg.Report(status)
+			if !now.Equal(looked) && !looked.IsZero() {
+				n.measure(b, status.Targets, looked)
+			}
+			applied, looked = b, now
+		}
+		if !sleep(ctx, tick) {
+			return nil
+		}
+	}
+}
+
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// apply makes HAProxy and the kernel match a description. It compares with what HAProxy says, so it needs no memory.
+func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) error {
+	if pid := n.proxy.master(); pid != 0 && !n.inOwnNamespace(pid) {
+		n.proxy.stop() // somebody deleted the namespace, and there is a new one
+	}
+	want := configure(b, health)
+	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
+	var err error
+	if n.proxy.master() == 0 {
+		n.traffic.restart()
+		if err = n.proxy.write(want.files); err == nil {
+			err = n.InNamespace(func() error { return n.proxy.start(ctx, systemd.Host{}) })
+		}
+		if err == nil {
+			err = n.proxy.await(ctx, want.version)
+		}
+	} else {
+		err = n.update(ctx, want)
+	}
+	return errors.Join(err, spreadErr)
+}
+
+// update changes targets by commands, and all else by a reload. If HAProxy refuses a new description, targets still follow their health.
+func (n *node) update(ctx context.Context, want configuration) error {
+	stats, err := n.proxy.stats()
+	if err != nil {
+		return err
+	}
+	n.traffic.read(stats)
+	var refused error
+	if n.proxy.version() != want.version {
+		if refused = n.proxy.reload(ctx, want); refused == nil {
+			n.traffic.restart()
+			n.baseline = nil
+			return nil
+		}
+	}
+	todo := commands(want, stats)
+	if now := time.Now().Truncate(period); !now.Equal(n.baselineAt) {
+		todo = append(todo, mitigation(want, n.baseline, stats)...)
+		n.baseline, n.baselineAt = stats, now
+	}
+	return errors.Join(refused, n.proxy.do(todo))
+}
+
+func (n *node) inOwnNamespace(pid int) bool {
+	same := true
+	_ = n.InNamespace(func() error { // without a namespace there is nothing better to start
+		ours, _ := os.Readlink("/proc/thread-self/ns/net")
+		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
+		same = err != nil || ours == its
+		return nil
+	})
+	return same
+}
+
+// commands returns what makes HAProxy's servers the wanted ones. Those that come are ready before others go.
+func commands(c configuration, stats map[string]stat) []string {
+	want := c.servers
+	var come, leave []string
+	for _, name := range slices.Sorted(maps.Keys(want)) {
+		s, have := want[name], stats[name]
+		if have == nil {
+			come = append(come, "add server "+name+" "+s.line) // in maintenance
+			if s.cookie {                                      // only this gives it one
+				come = append(come, "enable dynamic-cookie backend "+path.Dir(name))
+			}
+		}
+		switch serves := have != nil && have["status"] != "MAINT"; {
+		case s.serves && !serves:
+			come = append(come, "set server "+name+" state ready")
+		case !s.serves && serves:
+			leave = append(leave, "set server "+name+" state maint") // "drain" would keep sticky clients
+			if s.cut {
+				leave = append(leave, "shutdown sessions server "+name)
+			}
+		case !s.serves && s.cut && have.number("scur") > 0: // its draining interval has ended
+			leave = append(leave, "shutdown sessions server "+name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(stats)) {
+		if _, wanted := want[name]; !wanted && stats[name].isServer() && slices.Contains(c.backends, path.Dir(name)) {
+			leave = append(leave, "set server "+name+" state maint", "shutdown sessions server "+name, "del server "+name)
+		}
+	}
+	return append(come, leave...)
+}

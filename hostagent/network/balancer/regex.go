@@ -1,0 +1,117 @@
+package balancer
+
+import (
+	"fmt"
+	"net/http"
+
+	"github.com/micacloud/mica/internal/aws/ruleregex"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+const (
+	// unrouted is true until a rule has chosen a target group.
+	unrouted = "!{ var(txn.group) -m found }"
+	// maxHeaderCopies limits how often a request can make a node run the expressions of one header condition.
+	maxHeaderCopies = 4
+	// scratchHeader holds a rewritten value until it is checked. Targets never receive it.
+	scratchHeader = "x-mica-rewrite"
+)
+
+// conditions writes the ACLs of route n, and returns the clause under which the route applies.
+func (w *writer) conditions(n int, r *agentpb.Balancer_Route) string {
+	when := "if " + unrouted
+	var regexes []*agentpb.Balancer_Condition
+	for k, c := range r.Conditions {
+		if len(c.Regexes) > 0 {
+			regexes = append(regexes, c)
+			continue
+		}
+		acl := fmt.Sprintf("rule%d.%d", n, k)
+		for _, v := range c.Values {
+			w.line("  acl %s %s", acl, match(c, v))
+		}
+		when += " " + acl
+	}
+	if regexes == nil && r.HostRewrite == nil && r.UrlRewrite == nil {
+		return when
+	}
+	acls := ""
+	for k, c := range regexes {
+		acl := fmt.Sprintf("regex%d.%d", n, k)
+		w.regexCondition(acl, c, when)
+		acls += " " + acl
+	}
+	// The variable keeps the result, so that expressions run only once and a rewrite cannot change the route.
+	w.line("  http-request set-var(txn.rule) int(%d) %s%s", n, when, acls)
+	return fmt.Sprintf("if %s { var(txn.rule) -m int %d }", unrouted, n)
+}
+
+// regexCondition defines an ACL. It also fails the requests for which the ACL would reach its step limit.
+func (w *writer) regexCondition(acl string, c *agentpb.Balancer_Condition, when string) {
+	samples := []string{"path"}
+	switch c.Field {
+	case "host-header":
+		samples = []string{"req.hdr(host),host_only"}
+	case "http-header":
+		tooMany := fmt.Sprintf("%s { %s gt %d }", when, word(`req.fhdr_cnt("`+c.Header+`")`), maxHeaderCopies)
+		w.fail(http.StatusBadRequest, tooMany)
+		samples = nil
+		for i := range maxHeaderCopies {
+			samples = append(samples, word(fmt.Sprintf(`req.fhdr("%s",%d)`, c.Header, i+1)))
+		}
+	}
+	for _, expression := range c.Regexes {
+		p, err := ruleregex.Condition(expression, c.Field != "path-pattern")
+		if err != nil { // servers refuse it
+			w.line("  acl %s always_false", acl)
+			w.fail(http.StatusInternalServerError, when)
+			continue
+		}
+		for _, sample := range samples {
+			w.line("  acl %s %s -m reg %s", acl, sample, word(p.Match))
+			w.failAtLimit(sample, p, when)
+		}
+	}
+}
+
+func (w *writer) fail(status int, when string) {
+	w.line("  http-request return status %d %s", status, when)
+}
+
+func (w *writer) failAtLimit(sample string, p ruleregex.Pattern, when string) {
+	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s { %s -m found } !{ %[2]s -m reg %s }", when, sample, word(p.Finishes)))
+}
+
+// rewriteTarget is the part of a request that a transform changes.
+type rewriteTarget struct {
+	sample, action string
+	valid          string // an expression that the result must match
+	ignoreCase     bool
+}
+
+var (
+	hostTarget = rewriteTarget{"req.hdr(host),host_only", "set-header host", `^[a-zA-Z0-9._-]+(:[0-9]+)?$`, true}
+	urlTarget  = rewriteTarget{"pathq", "set-pathq", `^/[^#]*$`, false}
+)
+
+// rewrite writes a transform. As with ELB, a request without a match is unchanged, and a failed rewrite gets status 500.
+func (w *writer) rewrite(target rewriteTarget, transform *agentpb.Balancer_Rewrite, when string) {
+	if transform == nil {
+		return
+	}
+	r, err := ruleregex.NewRewrite(transform.Regex, transform.Replace, target.ignoreCase)
+	if err != nil { // servers refuse it
+		w.fail(http.StatusInternalServerError, when)
+		return
+	}
+	const scratch = "req.fhdr(" + scratchHeader + ")"
+	w.line("  http-request del-header %s %s", scratchHeader, when)
+	w.failAtLimit(target.sample, r.Applies, when)
+	w.line("  http-request set-header %s %%[%s] %s { %[2]s -m reg %[4]s }", scratchHeader, target.sample, when, word(r.Applies.Match))
+	when += " { req.fhdr_cnt(" + scratchHeader + ") gt 0 }"
+	w.failAtLimit(scratch, r.Groups, when)
+	w.line("  http-request replace-header %s %s %s %s", scratchHeader, word(r.Groups.Match), word(r.Replacement), when)
+	w.fail(http.StatusInternalServerError, fmt.Sprintf("%s !{ %s -m reg %s }", when, scratch, word(target.valid)))
+	w.line("  http-request %s %%[%s] %s", target.action, scratch, when)
+	w.line("  http-request del-header %s %s", scratchHeader, when)
+}

@@ -1,0 +1,266 @@
+package bgp
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"os/user"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/child/systemd"
+)
+
+// Names in BIRD's working directory.
+const (
+	configFile   = "bird.conf"
+	socketFile   = "bird.ctl"
+	messagesFile = "messages"
+)
+
+// answerLimit is how long BIRD may take to start or to answer a command.
+const answerLimit = 10 * time.Second
+
+var (
+	// ErrNotRunning means that Mica's BIRD does not run on this host.
+	ErrNotRunning = errors.New("BIRD is not running")
+	// ErrNotInstalled means that the host has no BIRD.
+	ErrNotInstalled = errors.New("BIRD is not installed; run `apt-get install bird2`")
+)
+
+// Installed reports whether this host has BIRD.
+func Installed() bool {
+	_, err := exec.LookPath("bird")
+	return err == nil
+}
+
+// bird is the BIRD that works in a directory. Its control socket is the only way to find it, so no other BIRD is ever touched.
+type bird struct{ dir string }
+
+func birdOf(runDir string) bird { return bird{filepath.Join(runDir, "bgp")} }
+
+// account returns the user that Debian's package made for BIRD, or root if there is none.
+func account() (name string, gid int) {
+	if u, err := user.Lookup("bird"); err == nil {
+		if gid, err := strconv.Atoi(u.Gid); err == nil {
+			return u.Username, gid
+		}
+	}
+	return "root", 0
+}
+
+// write replaces the configuration. It can contain the password, so only root and BIRD's group can read it.
+func (b bird) write(text string) error {
+	_, gid := account()
+	if err := os.MkdirAll(filepath.Dir(b.dir), 0o711); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(b.dir, 0o700); err != nil {
+		return err
+	}
+	next := filepath.Join(b.dir, configFile+".new")
+	err := errors.Join(os.Chown(b.dir, 0, gid), os.Chmod(b.dir, 0o750),
+		os.WriteFile(next, []byte(text), 0o600), os.Chown(next, 0, gid), os.Chmod(next, 0o640))
+	if err != nil {
+		return err
+	}
+	return os.Rename(next, filepath.Join(b.dir, configFile))
+}
+
+// start leaves BIRD running in the calling thread's network namespace, and returns when it answers.
+func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
+	if !Installed() {
+		return ErrNotInstalled
+	}
+	name, gid := account()
+	args := []string{"bird", "-f", "-c", configFile, "-s", socketFile, "-u", name, "-g", strconv.Itoa(gid)}
+	if host.RunsMica() {
+		if args, err = host.Command(ctx, systemd.Unit{Description: "BGP speaker", Scope: true}, args...); err != nil {
+			return fmt.Errorf("cannot start BIRD: %w", err)
+		}
+	}
+	messages, err := os.Create(filepath.Join(b.dir, messagesFile)) // a pipe would end with the agent
+	if err != nil {
+		return err
+	}
+	defer messages.Close()
+	c := exec.Command(args[0], args[1:]...)
+	c.Dir, c.Env, c.Stdout, c.Stderr = b.dir, []string{"PATH=" + os.Getenv("PATH")}, messages, messages
+	c.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	if err := c.Start(); err != nil {
+		return fmt.Errorf("cannot start BIRD: %w", err)
+	}
+	exited := make(chan error, 1)
+	go func() { exited <- c.Wait() }()
+	ctx, cancel := context.WithTimeout(ctx, answerLimit)
+	defer cancel()
+	for {
+		if _, err := b.ask("show status"); err == nil {
+			return nil
+		}
+		select {
+		case err := <-exited:
+			text, _ := os.ReadFile(messages.Name())
+			return fmt.Errorf("BIRD exited at once (%v): %.300s", err, strings.TrimSpace(string(text)))
+		case <-ctx.Done():
+			return fmt.Errorf("BIRD does not answer after its start: %w", ctx.Err())
+		case <-time.After(10 * time.Millisecond):
+		}
+	}
+}
+
+// dial connects to the control socket, by a path that is short enough for a socket address.
+func (b bird) dial() (*net.UnixConn, error) {
+	dir, err := os.Open(b.dir)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, ErrNotRunning
+	} else if err != nil {
+		return nil, err
+	}
+	defer dir.Close()
+	c, err := net.DialUnix("unix", nil, &net.UnixAddr{Name: fmt.Sprintf("/proc/self/fd/%d/%s", dir.Fd(), socketFile)})
+	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
+		return nil, ErrNotRunning
+	}
+	return c, err
+}
+
+// ask sends a command and returns the lines of the reply without their codes.
+func (b bird) ask(command string) ([]string, error) {
+	c, err := b.dial()
+	if err != nil {
+		return nil, err
+	}
+	defer c.Close()
+	if err := c.SetDeadline(time.Now().Add(answerLimit)); err != nil {
+		return nil, err
+	}
+	r := bufio.NewReader(c)
+	if _, err := readReply(r); err != nil { // the greeting
+		return nil, fmt.Errorf("BIRD does not answer: %w", err)
+	}
+	if _, err := fmt.Fprintln(c, command); err != nil {
+		return nil, fmt.Errorf("BIRD: %s: %w", command, err)
+	}
+	lines, err := readReply(r)
+	if err != nil {
+		return nil, fmt.Errorf("BIRD: %s: %w", command, err)
+	}
+	return lines, nil
+}
+
+// readReply reads lines that begin with a four-digit code and a dash, or with a space if the code is repeated. The last
+// line has a space after its code. Codes from 8000 on are errors.
+func readReply(r *bufio.Reader) (lines []string, err error) {
+	for {
+		line, err := r.ReadString('\n')
+		if err != nil {
+			return nil, err
+		}
+		if line = strings.TrimSuffix(line, "\n"); len(line) < 5 || line[0] == ' ' {
+			lines = append(lines, strings.TrimPrefix(line, " "))
+			continue
+		}
+		lines = append(lines, line[5:])
+		if last := line[4] == ' '; last && line[0] >= '8' {
+			return nil, errors.New(line[5:])
+		} else if last {
+			return lines, nil
+		}
+	}
+}
+
+// process returns a pidfd of the process that listens on the control socket.
+func (b bird) process() (int, error) {
+	c, err := b.dial()
+	if err != nil {
+		return 0, err
+	}
+	defer c.Close()
+	raw, err := c.SyscallConn()
+	if err != nil {
+		return 0, err
+	}
+	var peer *unix.Ucred
+	controlErr := raw.Control(func(fd uintptr) { peer, err = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED) })
+	if err := errors.Join(controlErr, err); err != nil {
+		return 0, err
+	}
+	return unix.PidfdOpen(int(peer.Pid), 0)
+}
+
+// stop lets BIRD close its sessions, and kills it if it has not ended after a few seconds.
+func (b bird) stop() error {
+	pidfd, err := b.process()
+	if errors.Is(err, ErrNotRunning) || errors.Is(err, unix.ESRCH) {
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("cannot stop BIRD: %w", err)
+	}
+	defer unix.Close(pidfd)
+	for _, signal := range []unix.Signal{unix.SIGTERM, unix.SIGKILL} {
+		if err := unix.PidfdSendSignal(pidfd, signal, nil, 0); err != nil && !errors.Is(err, unix.ESRCH) {
+			return fmt.Errorf("cannot stop BIRD: %w", err)
+		}
+		for end := time.Now().Add(3 * time.Second); time.Now().Before(end); {
+			if n, _ := unix.Poll([]unix.PollFd{{Fd: int32(pidfd), Events: unix.POLLIN}}, 100); n > 0 {
+				return nil
+			}
+		}
+	}
+	return errors.New("cannot stop BIRD: it still runs after SIGKILL")
+}
+
+// Stop ends Mica's BIRD, if one runs, and removes its files. Its peers drop the host's routes.
+func Stop(runDir string) error {
+	b := birdOf(runDir)
+	if err := b.stop(); err != nil {
+		return err
+	}
+	return os.RemoveAll(b.dir)
+}
+
+// Session is the state of the session with one peer.
+type Session struct {
+	Peer  string // its address
+	AS    uint32
+	State string // of RFC 4271, such as Active or Established
+	Error string // why the last attempt or session failed; empty while the session is established
+}
+
+// Established is the state of a session that carries routes.
+const Established = "Established"
+
+// Sessions asks Mica's BIRD for its sessions. It returns ErrNotRunning if there is no such BIRD.
+func Sessions(runDir string) (out []Session, err error) {
+	lines, err := birdOf(runDir).ask("show protocols all")
+	for _, line := range lines {
+		key, value, _ := strings.Cut(strings.TrimSpace(line), ":")
+		if value = strings.TrimSpace(value); key == "BGP state" {
+			out = append(out, Session{State: value})
+		}
+		if len(out) == 0 {
+			continue
+		}
+		switch s := &out[len(out)-1]; key {
+		case "Neighbor address":
+			s.Peer = value
+		case "Neighbor AS":
+			s.AS, _ = ParseAS(value) // BIRD repeats the setting
+		case "Last error":
+			if s.State != Established {
+				s.Error = value
+			}
+		}
+	}
+	return out, err
+}

@@ -1,0 +1,190 @@
+package bgp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/internal/child/systemd"
+)
+
+// Config connects a Speaker with its host.
+type Config struct {
+	Settings
+	RunDir string
+	// Routes returns what to announce.
+	Routes func() ([]netip.Prefix, error)
+	// RouterID returns an IPv4 address that identifies this host. It is asked once in BIRD's life, because a new ID would
+	// restart all sessions.
+	RouterID func() netip.Addr
+	// InNamespace calls a function in the host's network namespace. Nil means this process's.
+	InNamespace func(func() error) error
+	// Changed is called when Status has changed.
+	Changed func()
+	Log     *slog.Logger
+}
+
+// Status is what the operator sees of BGP on a host.
+type Status struct {
+	Sessions []Session // each is Established or "Down"
+	Problem  string    // why BIRD does not run, or does not have the current configuration
+}
+
+const (
+	// tick is how often the sessions are read, which also notices a BIRD that has ended.
+	tick = time.Second
+	// resync is how often the routes are read without a hint.
+	resync = 10 * time.Second
+)
+
+// Speaker keeps BIRD running with the host's current routes.
+type Speaker struct {
+	cfg  Config
+	bird bird
+	wake chan struct{}
+
+	// Only Run uses these.
+	want   *configuration
+	loaded string // the text that BIRD is known to have
+
+	mu     sync.Mutex
+	status Status
+}
+
+// New prepares a Speaker. Nothing runs before Run.
+func New(cfg Config) *Speaker {
+	if cfg.InNamespace == nil {
+		cfg.InNamespace = func(fn func() error) error { return fn() }
+	}
+	return &Speaker{cfg: cfg, bird: birdOf(cfg.RunDir), wake: make(chan struct{}, 1)}
+}
+
+// Hint says that the routes may have changed.
+func (s *Speaker) Hint() {
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Status returns the state of at most a second ago.
+func (s *Speaker) Status() Status {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.status
+}
+
+// Run keeps BIRD configured until ctx ends, and BIRD keeps running after that. Without peers, Run stops a BIRD that
+// earlier settings started, and returns.
+func (s *Speaker) Run(ctx context.Context) {
+	if len(s.cfg.Peers) == 0 {
+		s.report(nil, Stop(s.cfg.RunDir))
+		return
+	}
+	text, _ := os.ReadFile(filepath.Join(s.bird.dir, configFile)) // the first start has no file
+	s.want = resume(string(text), s.cfg.Settings)
+	ticker := time.NewTicker(tick)
+	defer ticker.Stop()
+	var applied time.Time
+	var failure error
+	for due := true; ; {
+		if due || failure != nil || time.Since(applied) > resync {
+			failure, applied = s.apply(ctx), time.Now()
+		}
+		sessions, err := Sessions(s.cfg.RunDir)
+		if ctx.Err() != nil {
+			return
+		}
+		if err != nil {
+			s.loaded, failure = "", cmp.Or(failure, err)
+		}
+		s.report(sessions, failure)
+		select {
+		case <-ctx.Done():
+			return
+		case <-s.wake:
+			due = true
+		case <-ticker.C:
+			due = false
+		}
+	}
+}
+
+// apply gives BIRD the current routes. If the password file has become unreadable, the sessions keep their password.
+func (s *Speaker) apply(ctx context.Context) error {
+	password, passwordErr := s.cfg.password()
+	if passwordErr == nil {
+		s.want.secret = password
+	} else if s.want.secret == "" {
+		return passwordErr
+	}
+	routes, err := s.cfg.Routes()
+	if err != nil {
+		return fmt.Errorf("cannot read the host's routes: %w", err)
+	}
+	s.want.setRoutes(routes, time.Now())
+	if !s.want.routerID.Is4() {
+		s.want.routerID = s.cfg.RouterID()
+	}
+	return errors.Join(passwordErr, s.load(ctx, s.want.text()))
+}
+
+// load reconfigures BIRD, or starts it. BIRD restarts only the sessions whose own settings have changed.
+func (s *Speaker) load(ctx context.Context, text string) error {
+	if text == s.loaded {
+		return nil
+	}
+	s.loaded = ""
+	if err := s.bird.write(text); err != nil {
+		return err
+	}
+	_, err := s.bird.ask("configure")
+	if errors.Is(err, ErrNotRunning) {
+		err = s.cfg.InNamespace(func() error { return s.bird.start(ctx, systemd.Host{}) })
+	}
+	if err == nil {
+		s.loaded = text
+	}
+	return err
+}
+
+// report publishes and logs a change of the status.
+func (s *Speaker) report(sessions []Session, failure error) {
+	now := Status{Sessions: sessions}
+	if failure != nil {
+		now.Problem = failure.Error()
+	}
+	s.mu.Lock()
+	was := s.status
+	for i, session := range sessions {
+		// A failing session goes round its other states all the time, and each report is written to the servers' log.
+		if session.State != Established {
+			sessions[i].State = "Down"
+			if at := slices.IndexFunc(was.Sessions, func(o Session) bool { return o.Peer == session.Peer }); at >= 0 {
+				sessions[i].Error = cmp.Or(session.Error, was.Sessions[at].Error)
+			}
+		}
+	}
+	s.status = now
+	s.mu.Unlock()
+	if now.Problem == was.Problem && slices.Equal(now.Sessions, was.Sessions) {
+		return
+	}
+	if now.Problem != "" && now.Problem != was.Problem {
+		s.cfg.Log.Error("cannot announce routes by BGP", "err", failure)
+	}
+	for _, session := range sessions {
+		if !slices.Contains(was.Sessions, session) {
+			s.cfg.Log.Info("BGP session changed", "peer", session.Peer, "state", session.State, "why", session.Error)
+		}
+	}
+	s.cfg.Changed()
+}

@@ -1,0 +1,223 @@
+// Package clientvpn runs the server of a Client VPN endpoint: OpenVPN in the network namespace of the endpoint's
+// interface. The namespace's devices and firewall come from the network plan. See DESIGN.md.
+package clientvpn
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/micacloud/mica/internal/child/systemd"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Config connects a server with its host.
+type Config struct {
+	ID  string // of the target network's association
+	Dir string // for OpenVPN's files
+	// Wanted returns the current description: the same pointer until it changes.
+	Wanted func() *agentpb.ClientVPN
+	// InNamespace calls a function in the server's network namespace.
+	InNamespace func(func() error) error
+	Report      func(*agentpb.NodeStatus)
+	Measured    func(*agentpb.Measurement) // receives the connection log
+	Log         *slog.Logger
+}
+
+const (
+	// tick is how often a server compares OpenVPN with its description and reads the connections.
+	tick = 500 * time.Millisecond
+	// retry is the pause after OpenVPN failed to start.
+	retry = 10 * time.Second
+	// restartGrace covers the two seconds for which OpenVPN notifies its clients before it exits.
+	restartGrace = 3 * time.Second
+)
+
+// Server keeps one OpenVPN process as it is described.
+type Server struct {
+	cfg     Config
+	process openvpn
+
+	mu      sync.Mutex
+	manager *management // nil while there is no connection
+	history history
+}
+
+// New returns a server, with the connections that an earlier agent saved. Nothing runs before Run.
+func New(cfg Config) *Server {
+	s := &Server{cfg: cfg, process: openvpn{cfg.Dir}, history: history{node: cfg.ID}}
+	var saved agentpb.VPNConnectionList
+	if data, err := os.ReadFile(s.process.path(connectionsFile)); err == nil && proto.Unmarshal(data, &saved) == nil {
+		s.history.all = saved.Connections
+	}
+	return s
+}
+
+// Run works until ctx ends. OpenVPN continues after that, until Sweep ends it.
+func (s *Server) Run(ctx context.Context) error {
+	as, err := unprivileged()
+	if err != nil {
+		return err
+	}
+	defer s.hangUp()
+	var applied *agentpb.ClientVPN
+	var failed time.Time
+	for ; ctx.Err() == nil; sleep(ctx, tick) {
+		v := s.cfg.Wanted()
+		if v == nil {
+			continue
+		}
+		if v != applied || !s.runs() && time.Since(failed) > retry {
+			status := &agentpb.NodeStatus{Id: s.cfg.ID}
+			if err := s.apply(ctx, v, as); ctx.Err() != nil {
+				return nil
+			} else if err != nil {
+				s.cfg.Log.Error("cannot run a Client VPN server", "endpoint", v.Id, "err", err)
+				status.Failure, failed = strings.ToValidUTF8(fmt.Sprintf("%.500s", err.Error()), "?"), time.Now()
+			}
+			s.cfg.Report(status)
+			applied = v
+		}
+		if _, err := s.Connections(nil); err != nil {
+			s.cfg.Log.Debug("cannot read the connections of a Client VPN server", "endpoint", v.Id, "err", err)
+		}
+		s.process.trimLog()
+	}
+	return nil
+}
+
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// runs reports whether OpenVPN runs in the server's namespace. Somebody may have deleted the namespace that it started in.
+func (s *Server) runs() bool {
+	pid, same := s.process.pid(), true
+	if pid == 0 {
+		return false
+	}
+	_ = s.cfg.InNamespace(func() error { // without a namespace, a new process could not start either
+		ours, _ := os.Readlink("/proc/thread-self/ns/net")
+		its, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", pid))
+		same = err != nil || ours == its
+		return nil
+	})
+	return same
+}
+
+// apply restarts OpenVPN unless it runs with the wanted files. The old process also ends if the new description is invalid,
+// because it might accept a certificate that has been revoked.
+func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) error {
+	want, err := configure(v, as)
+	if err == nil && s.runs() && s.process.read(versionFile) == want.version() {
+		return nil
+	}
+	s.process.stop(restartGrace)
+	s.hangUp()
+	if err != nil {
+		return err
+	}
+	if err := s.process.write(want); err != nil {
+		return err
+	}
+	if err := s.cfg.InNamespace(func() error { return s.process.start(ctx, systemd.Host{}) }); err != nil {
+		return err
+	}
+	if err := s.process.await(ctx); err != nil {
+		s.process.stop(0)
+		return err
+	}
+	return os.WriteFile(s.process.path(versionFile), []byte(want.version()), 0o600)
+}
+
+func (s *Server) hangUp() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.closeManager()
+}
+
+func (s *Server) closeManager() {
+	if s.manager != nil {
+		s.manager.conn.Close()
+		s.manager = nil
+	}
+}
+
+// Connections ends the connections with the given IDs, and returns those that are open or ended in the last hour.
+func (s *Server) Connections(terminate []string) (*agentpb.VPNConnectionList, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	v := s.cfg.Wanted()
+	if v == nil {
+		return nil, errors.New("the VPN server is no longer on this host")
+	}
+	if err := s.poll(v, terminate, time.Now()); err != nil {
+		s.closeManager()
+		return nil, err
+	}
+	return proto.CloneOf(&agentpb.VPNConnectionList{Connections: s.history.all}), nil
+}
+
+// poll updates the history, and ends the sessions that are to be terminated or have timed out. The caller holds mu.
+func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (err error) {
+	if s.process.pid() == 0 {
+		return s.record(v, nil, nil, nil, now)
+	}
+	if s.manager == nil {
+		if s.manager, err = dialManagement(s.cfg.Dir); err != nil {
+			return err
+		}
+	}
+	m := s.manager
+	clients, err := m.clients()
+	if err != nil {
+		return err
+	}
+	arrived, refused := m.arrived, m.refused
+	m.arrived, m.refused = nil, nil
+	err = s.record(v, refused, arrived, clients, now)
+	numbers := map[string]int64{}
+	for _, c := range clients {
+		numbers[s.history.idOf(c)] = c.number
+	}
+	for _, c := range s.history.all {
+		asked := slices.Contains(terminate, c.Id)
+		timedOut := v.SessionSeconds > 0 && now.Unix()-c.EstablishedUnix >= int64(v.SessionSeconds) && !c.Terminating
+		if number, open := numbers[c.Id]; open && (asked || timedOut) {
+			if err := m.disconnect(number, !asked && !v.DisconnectOnTimeout); err != nil {
+				return err
+			}
+			c.Terminating = true
+		}
+	}
+	return err
+}
+
+// record writes changes to the connection log, and saves the history so that the next agent does not log them again.
+func (s *Server) record(v *agentpb.ClientVPN, refused []refusal, arrived, connected []client, now time.Time) error {
+	began, ended := s.history.update(arrived, connected, now)
+	if lines := logLines(v, refused, began, ended, now); v.LogConnections && len(lines) > 0 {
+		s.cfg.Measured(&agentpb.Measurement{Of: s.cfg.ID, AtUnixMilli: now.UnixMilli(), Lines: lines})
+	}
+	if len(began)+len(ended) == 0 {
+		return nil
+	}
+	data, err := proto.Marshal(&agentpb.VPNConnectionList{Connections: s.history.all})
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(s.process.path(connectionsFile), data, 0o600)
+}

@@ -1,0 +1,120 @@
+package dns
+
+import (
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/miekg/dns"
+
+	"github.com/micacloud/mica/internal/net/zone"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Records returns the record sets of a name in a hosted zone. See zone.Zone.Node.
+type Records func(zoneID, name string) (sets []*agentpb.RecordSet, exists bool)
+
+// resolve answers from the VPC's own names and its hosted zones. It asks the host's resolvers for any other name, which may
+// be the end of a CNAME chain.
+func (h *handler) resolve(r, m *dns.Msg, asker string) {
+	q, vpc := r.Question[0], h.zones.currentVPC()
+	outside := zone.Follow(q, m, func(name string) (zone.Result, bool) { return h.lookup(vpc, name, q.Qtype, asker) })
+	switch chain := m.Answer; {
+	case outside == "":
+	case len(chain) == 0:
+		h.forward(r, m, asker)
+	case r.RecursionDesired:
+		rest := r.Copy()
+		rest.Question[0].Name, m.Answer = outside, nil
+		h.forward(rest, m, asker)
+		m.Answer, m.AuthenticatedData = slices.Concat(chain, m.Answer), false
+	}
+}
+
+// lookup answers for one name. A private zone can replace one of the VPC's own names, but only with records of that very
+// name: a zone such as "internal" must not hide the instances.
+func (h *handler) lookup(vpc *agentpb.VPC, asked string, qtype uint16, asker string) (zone.Result, bool) {
+	name := dns.CanonicalName(asked)
+	own, isOwn := h.lookupOwn(vpc, asked, qtype)
+	hosted, found := zone.Choose(vpc.GetZones(), name, func(z *agentpb.HostedZone) (string, bool) { return z.Name, z.Private })
+	if !found || h.records == nil || isAPI(name) {
+		return own, isOwn
+	}
+	if isOwn {
+		sets, _ := h.records(hosted.Id, name)
+		replaces := hosted.Private && len(sets) > 0
+		moreSpecific := own.Rcode == dns.RcodeNameError && zone.Within(hosted.Name, own.Ns[0].Header().Name)
+		if !replaces && !moreSpecific {
+			return own, true
+		}
+	}
+	if !hosted.Private && (strings.HasPrefix(name, zone.ChallengePrefix) || isCloudName(vpc, hosted, name)) {
+		return zone.Result{}, false // only the servers know it
+	}
+	node := func(name string) ([]*agentpb.RecordSet, bool) { return h.records(hosted.Id, name) }
+	upstream := func(name string, qtype uint16) *dns.Msg { return h.askUpstream(name, qtype, asker) }
+	result := zone.Zone{Name: hosted.Name, Node: node, Region: vpc.GetRegion(), Upstream: upstream}.Lookup(asked, qtype)
+	return result, !result.Referral // a guest's stub resolver cannot follow a referral
+}
+
+// lookupOwn answers from the names of the VPC's interfaces.
+func (h *handler) lookupOwn(vpc *agentpb.VPC, asked string, qtype uint16) (zone.Result, bool) {
+	var m dns.Msg
+	if h.zones.answer(dns.Question{Name: asked, Qtype: qtype}, &m) {
+		return zone.Result{Rcode: m.Rcode, Answer: m.Answer, Ns: m.Ns}, true
+	}
+	standard, domain := standardName(vpc, dns.CanonicalName(asked))
+	if domain == "" || !h.zones.answer(dns.Question{Name: standard, Qtype: qtype}, &m) {
+		return zone.Result{}, false
+	}
+	for _, rr := range m.Answer {
+		rr.Header().Name = asked
+	}
+	if len(m.Answer) == 0 {
+		m.Ns = []dns.RR{soa(domain)}
+	}
+	return zone.Result{Rcode: m.Rcode, Answer: m.Answer, Ns: m.Ns}, true
+}
+
+// standardName moves a canonical name from one of the operator's domains to amazonaws.com, where the VPC's names are. It
+// also returns that domain, or "" if the name is in none.
+func standardName(vpc *agentpb.VPC, name string) (standard, domain string) {
+	standard = name
+	for _, d := range vpc.GetCloudDomains() {
+		if rest, ok := strings.CutSuffix(name, "."+d+"."); ok && len(d) >= len(domain) {
+			standard, domain = rest+".amazonaws.com.", d+"."
+		}
+	}
+	return standard, domain
+}
+
+// isCloudName reports whether the servers answer for a name themselves although a public zone contains it. They do if one of
+// the operator's domains is more specific than the zone, and for the names of load balancers.
+func isCloudName(vpc *agentpb.VPC, public *agentpb.HostedZone, name string) bool {
+	standard, domain := standardName(vpc, name)
+	labels := dns.SplitDomainName(standard) // NAME.REGION.elb.amazonaws.com or NAME.elb.REGION.amazonaws.com
+	return domain != "" && (len(domain) > len(public.Name) || len(labels) == 5 && slices.Contains(labels[1:3], "elb"))
+}
+
+// preferZone applies zone affinity to the addresses at the end of an answer, whichever name led to the load balancer.
+func (h *handler) preferZone(m *dns.Msg, client netip.Addr) {
+	first := slices.IndexFunc(m.Answer, func(rr dns.RR) bool { return rr.Header().Rrtype != dns.TypeCNAME })
+	if !m.Authoritative || first < 0 || len(m.Answer)-first < 2 {
+		return
+	}
+	addresses, owner := &dns.Msg{MsgHdr: m.MsgHdr, Answer: m.Answer[first:]}, m.Answer[first].Header().Name
+	addresses.Answer[0].Header().Name, _ = standardName(h.zones.currentVPC(), dns.CanonicalName(owner))
+	h.zones.preferZone(addresses, client)
+	m.Answer[first].Header().Name, addresses.Answer[0].Header().Name = owner, owner
+	m.Answer = append(m.Answer[:first], addresses.Answer...)
+}
+
+// currentVPC returns the VPC that the names were last set from, or nil.
+func (z *zones) currentVPC() *agentpb.VPC {
+	z.mu.RLock()
+	defer z.mu.RUnlock()
+	if z.now == nil {
+		return nil
+	}
+	return z.now.vpc
+}

@@ -1,0 +1,51 @@
+package hostnet
+
+import (
+	"context"
+	"net/netip"
+	"strings"
+
+	"github.com/micacloud/mica/hostagent/network/balancer"
+	"github.com/micacloud/mica/hostagent/network/flowlog"
+	"github.com/micacloud/mica/hostagent/network/logspool"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// balance runs a load balancer's node until ctx ends.
+func (n *Network) balance(ctx context.Context, vpc, eni string) error {
+	node := n.cfg.Set.Item("nat/" + eni).GetNat()
+	id := node.GetId()
+	if works, _ := n.kernel.NATState(vpc, eni); !works || id == "" {
+		return nil // it is started again in a moment
+	}
+	defer n.cfg.ReportNode(eni, nil)
+	return balancer.Run(ctx, balancer.Config{
+		ID: id, Dir: balancer.Dir(n.cfg.RunDir, eni), Log: n.cfg.Log,
+		Wanted:      func() *agentpb.Balancer { return n.cfg.Set.Item("nat/" + eni).GetNat().GetBalancer() },
+		InNamespace: func(fn func() error) error { return n.kernel.AtEndpoint(eni, fn) },
+		Spread:      func(s plan.Spread) error { return n.kernel.Spread(ctx, eni, s) },
+		Report:      func(s *agentpb.NodeStatus) { n.cfg.ReportNode(eni, s) },
+		Measured:    n.cfg.Measured,
+		WriteLog: func(folder string, lines []string) error {
+			if now := n.cfg.Set.Item("nat/" + eni).GetNat(); now.GetBalancer() != nil { // the last lines come after the assignment ends
+				node = now
+			}
+			if token := node.GetBalancer().GetLogTokens()[strings.ReplaceAll(folder, "-", "_")]; token != "" {
+				n.cfg.Spool.Add(logspool.Destination{Source: node.Balancer.Arn, Token: token, Address: node.GetInterface().GetPrivateIp()}, lines)
+			}
+			return flowlog.File{Folder: folder, Interface: eni, Lines: lines}.Write(n.cfg.DataDir)
+		},
+	})
+}
+
+// openToAll puts an interface into a group that allows everything. A network load balancer need not have security groups.
+func openToAll(v *plan.VPC, i *plan.Interface) {
+	all := []plan.Rule{{ID: "open", Protocol: plan.ProtocolAll, CIDR: netip.PrefixFrom(netip.IPv4Unspecified(), 0), FromPort: -1, ToPort: -1, ICMPType: -1, ICMPCode: -1}}
+	if len(i.IPv6) > 0 {
+		all = append(all, all[0])
+		all[1].CIDR = netip.PrefixFrom(netip.IPv6Unspecified(), 0)
+	}
+	i.Groups = []string{"sg-" + strings.TrimPrefix(i.ID, "eni-")}
+	v.Groups = append(v.Groups, plan.Group{ID: i.Groups[0], Members: append([]netip.Addr{i.PrivateIP}, i.IPv6...), Ingress: all, Egress: all})
+}

@@ -1,0 +1,60 @@
+package hostnet
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"net/netip"
+	"strings"
+
+	"github.com/micacloud/mica/hostagent/network/bgp"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// newSpeaker prepares what announces the host's routes to guests by BGP.
+func newSpeaker(c *Config) *bgp.Speaker {
+	return bgp.New(bgp.Config{
+		Settings: c.BGP, RunDir: c.RunDir, RouterID: c.routerID, Changed: c.edgeChanged, Log: c.Log,
+		Routes: func() ([]netip.Prefix, error) { return kernel.GuestRoutes(c.Prefix) },
+	})
+}
+
+func (c *Config) edgeChanged() {
+	if c.StatusChanged != nil {
+		c.StatusChanged()
+	}
+}
+
+// routerID is the address by which an IPv4 peer knows this host. A host without one gets an ID in 10.0.0.0/8 from its own.
+func (c *Config) routerID() netip.Addr {
+	for _, p := range c.BGP.Peers {
+		if source := kernel.SourceFor(p.Address); source.Is4() {
+			return source
+		}
+	}
+	sum := sha256.Sum256([]byte(c.HostID))
+	return netip.AddrFrom4([4]byte{10, sum[0], sum[1], sum[2]})
+}
+
+// Edge describes the host's connection to the networks outside the cloud.
+func (n *Network) Edge() *agentpb.EdgeStatus {
+	status := n.speaker.Status()
+	out := &agentpb.EdgeStatus{BgpProblem: strings.ToValidUTF8(status.Problem, "?")}
+	for _, s := range status.Sessions {
+		out.Bgp = append(out.Bgp, &agentpb.BGPSession{Peer: s.Peer, As: s.AS, State: s.State, Error: strings.ToValidUTF8(s.Error, "?")})
+	}
+	cmp.Or(n.outside6.Load(), &outside6{}).report(out, n.cfg.Outside6)
+	return out
+}
+
+// Edge describes a simulated host, which runs no BIRD.
+func (n *Simulated) Edge() *agentpb.EdgeStatus {
+	out := &agentpb.EdgeStatus{}
+	if len(n.cfg.BGP.Peers) > 0 {
+		out.BgpProblem = "a simulated host has no BGP sessions"
+	}
+	var o outside6
+	o.way, o.problem = n.cfg.Outside6.Way(simulatedUplink6)
+	o.report(out, n.cfg.Outside6)
+	return out
+}

@@ -1,0 +1,137 @@
+package hostnet
+
+import (
+	"context"
+	"net/netip"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/network/flowlog"
+	"github.com/micacloud/mica/hostagent/network/logspool"
+	"github.com/micacloud/mica/netplane/kernel/conntrack"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// lookAtFlows is how often the counters of connections are read: records' times are no
+// more exact.
+const lookAtFlows = 5 * time.Second
+
+// flowLogs are the flow logs of each VPC, with the interfaces here that they are about.
+func flowLogs(set *assigned.Set) map[string][]flowlog.Log {
+	out := map[string][]flowlog.Log{}
+	set.Each("flowlog/", func(item *agentpb.Item) {
+		f := item.GetFlowLog()
+		byVPC := map[string][]flowlog.Interface{}
+		set.Each("boot/", func(item *agentpb.Item) {
+			b := item.GetBoot()
+			for _, n := range b.GetInterfaces() {
+				if f.Resource == n.Id || f.Resource == n.SubnetId || f.Resource == n.VpcId {
+					byVPC[n.VpcId] = append(byVPC[n.VpcId], loggedInterface(set, b, n))
+				}
+			}
+		})
+		addLoggedVPNs(byVPC, set, f)
+		for vpc, nics := range byVPC {
+			out[vpc] = append(out[vpc], flowlog.Log{
+				ID: f.Id, Folder: f.Folder, Traffic: f.Traffic, Format: f.Format, Interval: time.Duration(f.IntervalS) * time.Second,
+				Header: f.Header, Token: f.LogToken, Interfaces: nics,
+			})
+		}
+	})
+	return out
+}
+
+func loggedInterface(set *assigned.Set, b *agentpb.Boot, n *agentpb.Interface) flowlog.Interface {
+	m := b.GetMetadata()
+	i := flowlog.Interface{ID: n.Id, Account: m.GetAccount(), VPC: n.VpcId, Subnet: n.SubnetId, Instance: b.InstanceId, Region: m.GetRegion(), ZoneID: m.GetZoneId()}
+	add := func(s string) {
+		if a, err := netip.ParseAddr(s); err == nil {
+			i.Addresses = append(i.Addresses, a)
+		}
+	}
+	add(n.PrivateIp)
+	if len(i.Addresses) > 0 {
+		i.Primary = i.Addresses[0]
+	}
+	for _, s := range n.Secondary {
+		add(s.PrivateIp)
+	}
+	for _, a := range n.Ipv6Addresses {
+		add(a)
+	}
+	for _, c := range n.Ipv6Prefixes {
+		if p, err := netip.ParsePrefix(c); err == nil {
+			i.Prefixes = append(i.Prefixes, p)
+		}
+	}
+	for _, c := range slices.Concat(set.VPC(n.VpcId).GetCidrs(), set.VPC(n.VpcId).GetIpv6Cidrs()) {
+		if p, err := netip.ParsePrefix(c); err == nil {
+			i.VPCs = append(i.VPCs, p)
+		}
+	}
+	return i
+}
+
+// logFlows writes a VPC's flow logs until ctx ends. What was gathered by then is written
+// too: the agent that comes next begins with what flows then.
+func (n *Network) logFlows(ctx context.Context, vpcID string) error {
+	var mu sync.Mutex // of r
+	r := flowlog.NewRecorder()
+	look := func(all bool) error {
+		flows, err := n.kernel.FlowTable(vpcID)
+		mu.Lock()
+		now := time.Now()
+		files := r.Set(flowLogs(n.cfg.Set)[vpcID], now)
+		if err == nil {
+			r.Look(flows, now)
+		}
+		files = append(files, r.Roll(now, all)...)
+		mu.Unlock()
+		for _, f := range files {
+			if err := f.Write(filepath.Join(n.cfg.DataDir, "flow-logs")); err != nil {
+				n.cfg.Log.Error("flow log records were lost", "vpc_id", vpcID, "err", err)
+			}
+			if f.Token != "" {
+				n.cfg.Spool.Add(logspool.Destination{Source: f.Log, Token: f.Token}, f.Lines)
+			}
+			if n.cfg.Set.Item("flowlog/" + f.Log).GetFlowLog().GetToGroup() {
+				for some := range slices.Chunk(f.Lines, 5000) {
+					n.cfg.Measured(&agentpb.Measurement{Of: f.Interface, FlowLog: f.Log, AtUnixMilli: now.UnixMilli(), Lines: some})
+				}
+			}
+		}
+		return err
+	}
+	if err := look(false); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	locked := func(fn func()) { mu.Lock(); defer mu.Unlock(); fn() }
+	watched := make(chan error, 1)
+	go func() {
+		defer cancel()
+		watched <- n.kernel.WatchFlows(ctx, vpcID, conntrack.FlowWatch{
+			Ended:    func(f conntrack.Flow) { locked(func() { r.Ended(f, time.Now()) }) },
+			Rejected: func(p conntrack.Reject) { locked(func() { r.Rejected(p, time.Now()) }) },
+			Lost:     func() { locked(r.Lost) },
+		})
+	}()
+	tick := time.NewTicker(lookAtFlows)
+	defer tick.Stop()
+	for ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-tick.C:
+			if err := look(false); err != nil {
+				n.cfg.Log.Warn("cannot read flows", "vpc_id", vpcID, "err", err)
+			}
+		}
+	}
+	err := <-watched
+	_ = look(true) // the namespace may be gone: what was gathered is written all the same
+	return err
+}

@@ -1,0 +1,48 @@
+package hostnet
+
+import (
+	"net/netip"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// guests answers the services' questions from the assignments.
+type guests struct{ set *assigned.Set }
+
+// Boot implements imds.Guests.
+func (g guests) Boot(vpcID string, ip netip.Addr) *agentpb.Boot {
+	return g.set.Index().ByAddress[vpcID+"/"+ip.String()]
+}
+
+// Boots implements imds.Guests.
+func (g guests) Boots(vpcID string) []*agentpb.Boot { return g.set.Index().ByVPC[vpcID] }
+
+// BootByMAC implements dhcp.Guests.
+func (g guests) BootByMAC(vpcID, mac string) *agentpb.Boot {
+	return g.set.Index().ByMAC[vpcID+"/"+mac]
+}
+
+// VPC implements dhcp.Guests.
+func (g guests) VPC(vpcID string) *agentpb.VPC { return g.set.WithNames(vpcID) }
+
+// InterfaceAt implements dns.VPCs.
+func (g guests) InterfaceAt(vpcID string, a netip.Addr) string {
+	interfaces := g.set.Index().Interfaces
+	if id := interfaces[vpcID+"/"+a.String()]; id != "" || !a.Is6() {
+		return id
+	}
+	return interfaces[vpcID+"/"+netip.PrefixFrom(a, plan.DelegatedBits).Masked().String()]
+}
+
+// names answers the resolver's.
+type names struct{ guests }
+
+// VPC implements dns.VPCs.
+func (n names) VPC(vpcID string) *agentpb.VPC { return n.set.VPC(vpcID) }
+
+// Names implements dns.VPCs.
+func (n names) Names(vpcID string, since uint64) (gone, come []*agentpb.Name, now uint64, all bool) {
+	return n.set.Names(vpcID, since)
+}

@@ -1,0 +1,101 @@
+package hostnet
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"reflect"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// lanInput returns the local network interfaces of the guests that are on this host, and the taps of all assigned ones.
+// A guest that has not arrived or has left gets no uplink, so its MAC address is never on two hosts.
+func lanInput(set *assigned.Set, prefix string, over func(*agentpb.Boot) bool) (interfaces []plan.LANInterface, taps []string, errs []error) {
+	set.Each("boot/", func(item *agentpb.Item) {
+		b := item.GetBoot()
+		for _, n := range b.GetInterfaces() {
+			if n.Lan == nil || !boot.Served(n) {
+				continue
+			}
+			taps = append(taps, plan.TapName(prefix, n.Id))
+			if b.From != nil || over(b) {
+				continue
+			}
+			mac, err := net.ParseMAC(n.Mac)
+			if err != nil {
+				errs = append(errs, fmt.Errorf("%s: %w", n.Id, err))
+				continue
+			}
+			interfaces = append(interfaces, plan.LANInterface{ID: n.Id, MAC: mac, LAN: toLAN(n.Lan), SourceDestCheck: n.SourceDestCheck})
+		}
+	})
+	return interfaces, taps, errs
+}
+
+func toLAN(l *agentpb.LAN) plan.LAN { return plan.LAN{Device: l.Device, VLAN: int(l.Vlan)} }
+
+// appliedLANs remembers the last local network interfaces that were applied without an error.
+type appliedLANs struct {
+	valid      bool
+	interfaces []plan.LANInterface
+}
+
+// applyLANs applies the local network interfaces, unless they have not changed since the last full check.
+func (n *Network) applyLANs(ctx context.Context, interfaces []plan.LANInterface) error {
+	if n.lans.valid && reflect.DeepEqual(n.lans.interfaces, interfaces) {
+		return nil
+	}
+	err := n.kernel.ApplyLANs(ctx, interfaces)
+	n.lans = appliedLANs{err == nil, interfaces}
+	return err
+}
+
+// announceOnLAN tells the switches where an interface is now. It repeats that, because a new port can lose its first frames.
+func (n *Network) announceOnLAN(eni string) {
+	for _, pause := range announcements {
+		time.Sleep(pause)
+		_ = n.kernel.AnnounceOnLAN(eni) // the guest's own frames have the same effect
+	}
+}
+
+// describeLAN says how a local network interface is connected, for people.
+func (n *Network) describeLAN(i *agentpb.Interface) string {
+	connection := "not applied"
+	if p, planned := n.kernel.LANPort(i.Id); planned {
+		connection = p.Connection()
+	}
+	return fmt.Sprintf("%s gets its address from the LAN %s (%s)", i.Id, i.Lan.Name, connection)
+}
+
+// LANs checks the devices of the assigned LANs.
+func (n *Network) LANs() (out []*agentpb.LANStatus) {
+	var links plan.HostLinks
+	var linksErr error
+	n.cfg.Set.Each("lan/", func(item *agentpb.Item) {
+		if out == nil {
+			links, linksErr = kernel.HostLinks()
+		}
+		status, lan := &agentpb.LANStatus{Id: item.GetLan().GetId()}, toLAN(item.GetLan())
+		if linksErr != nil {
+			status.Problem = "cannot list the network devices: " + linksErr.Error()
+		} else if err := kernel.CheckLAN(lan, links); err != nil {
+			status.Problem = err.Error()
+		} else if (plan.Encryption{Accept: assignedEncryption(n.cfg.Set).GetAccept()}).Admission() != plan.AdmitEncrypted {
+			status.Warning = lan.Exposure(links, n.cfg.Underlay)
+		}
+		out = append(out, status)
+	})
+	return out
+}
+
+// LANs reports that a simulated host has every device that it is assigned.
+func (n *Simulated) LANs() (out []*agentpb.LANStatus) {
+	n.cfg.Set.Each("lan/", func(item *agentpb.Item) { out = append(out, &agentpb.LANStatus{Id: item.GetLan().GetId()}) })
+	return out
+}

@@ -1,0 +1,113 @@
+package hostnet
+
+import (
+	"errors"
+	"fmt"
+	"net/netip"
+	"reflect"
+
+	"github.com/micacloud/mica/hostagent/agent/assigned"
+	"github.com/micacloud/mica/netplane/kernel"
+	"github.com/micacloud/mica/netplane/plan"
+	"github.com/micacloud/mica/proto/agentpb"
+)
+
+// Outside6Settings are what the operator says about IPv6 to the outside.
+type Outside6Settings struct {
+	Mode plan.Mode6
+	Pool netip.Prefix // from which VPCs get their blocks; may be invalid
+	// PrivateLAN lets plan.Mode6LAN use a LAN that has only unique local addresses.
+	PrivateLAN bool
+}
+
+// outside6 is the host's present way to the outside for IPv6.
+type outside6 struct {
+	way       plan.Outside6 // without what depends on guests
+	problem   error         // why nothing can leave
+	addresses []netip.Addr  // the host's own
+}
+
+// Way combines the settings with what a host has. The error says why no packet can leave.
+func (s Outside6Settings) Way(up kernel.Uplink6) (plan.Outside6, error) {
+	way := plan.Outside6{Mode: s.Mode, Pool: s.Pool, Uplinks: up.Devices}
+	switch {
+	case s.Mode != plan.Mode6LAN:
+	case !up.Prefix.IsValid():
+		return way, errors.New("the host's uplink has no IPv6 address in a /64")
+	case up.Prefix.Addr().IsPrivate() && !s.PrivateLAN:
+		return way, fmt.Errorf("the host's uplink has only the unique local prefix %s; set ipv6-outside to lan to use it", up.Prefix)
+	default:
+		way.LANPrefix, way.LANLink = up.Prefix, up.PrefixLink
+	}
+	return way, nil
+}
+
+// lookOutside6 reads the host's IPv6 addresses and routes. uplinks are those of IPv4. A failure does not stop IPv4, and
+// leaves the way as it was.
+func (n *Network) lookOutside6(uplinks []string) plan.Outside6 {
+	was := n.outside6.Load()
+	var now outside6
+	up, err := kernel.Uplinks6(uplinks)
+	switch {
+	case err == nil:
+		now.way, now.problem = n.cfg.Outside6.Way(up)
+		now.addresses = up.Addresses
+	case was != nil && !errors.Is(err, kernel.ErrNoIPv6):
+		n.cfg.Log.Warn("cannot read the host's IPv6 configuration", "err", err)
+		return was.way
+	default:
+		now.problem = err
+	}
+	n.outside6.Store(&now)
+	if was != nil && was.way.LANPrefix != now.way.LANPrefix {
+		n.cfg.Log.Info("the LAN's IPv6 prefix has changed", "from", was.way.LANPrefix, "to", now.way.LANPrefix)
+	}
+	if !reflect.DeepEqual(was, &now) {
+		n.cfg.edgeChanged()
+	}
+	return now.way
+}
+
+// report adds the way to a host's status.
+func (o *outside6) report(s *agentpb.EdgeStatus, settings Outside6Settings) {
+	s.Ipv6Mode = string(settings.Mode)
+	if o.way.LANPrefix.IsValid() {
+		s.Ipv6LanPrefix = o.way.LANPrefix.String()
+	}
+	if o.problem != nil && settings.Mode != plan.Mode6Off {
+		s.Ipv6Problem = o.problem.Error()
+	}
+	for _, a := range o.addresses {
+		s.Ipv6Addresses = append(s.Ipv6Addresses, a.String())
+	}
+}
+
+// simulatedUplink6 is the LAN of all simulated hosts.
+var simulatedUplink6 = kernel.Uplink6{Devices: []string{"sim0"}, Prefix: netip.MustParsePrefix("2001:db8:0:1::/64"), PrefixLink: "sim0"}
+
+// addGuests6 completes the way to the outside with what the assignments say about this host's interfaces.
+func addGuests6(o *plan.Outside6, set *assigned.Set, over func(*agentpb.Boot) bool) {
+	o.LANIDs, o.Withdrawn = map[netip.Addr]uint64{}, map[string]bool{}
+	add := func(n *agentpb.Interface) {
+		for i, text := range n.GetIpv6Addresses() {
+			if a, err := netip.ParseAddr(text); err == nil && o.Mode == plan.Mode6LAN && i < len(n.Ipv6LanIds) {
+				o.LANIDs[a] = n.Ipv6LanIds[i]
+			}
+		}
+	}
+	set.Each("nat/", func(item *agentpb.Item) { add(item.GetNat().GetInterface()) })
+	running := map[string]bool{} // a kept boot can have the same interface as a newer boot
+	set.Each("boot/", func(item *agentpb.Item) {
+		for _, n := range item.GetBoot().GetInterfaces() {
+			if len(n.Ipv6Addresses)+len(n.Ipv6Prefixes) > 0 {
+				add(n)
+				running[n.Id] = running[n.Id] || !over(item.GetBoot())
+			}
+		}
+	})
+	for id, runs := range running {
+		if !runs {
+			o.Withdrawn[id] = true
+		}
+	}
+}

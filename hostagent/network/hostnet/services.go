@@ -1,0 +1,108 @@
+package hostnet
+
+import (
+	"context"
+	"time"
+
+	"github.com/micacloud/mica/hostagent/network/dhcp"
+	"github.com/micacloud/mica/netplane/plan"
+)
+
+// service is one goroutine in a VPC: a server, or a subnet's DHCP.
+type service struct {
+	cancel context.CancelFunc
+	done   chan struct{}
+}
+
+// wanted returns the services of every planned VPC, by name.
+func (n *Network) wanted(input plan.Host) map[string]func(context.Context) error {
+	out := map[string]func(context.Context) error{}
+	for _, v := range input.VPCs {
+		out["imds/"+v.ID] = func(ctx context.Context) error { return n.imds.Serve(ctx, v.ID) }
+		out["ntp/"+v.ID] = func(ctx context.Context) error { return n.ntp.Serve(ctx, v.ID) }
+		out["api/"+v.ID] = func(ctx context.Context) error { return n.api.Serve(ctx, v.ID) }
+		if len(v.CIDRs6) > 0 && !input.NoIPv6 {
+			out["imds6/"+v.ID] = func(ctx context.Context) error { return n.imds.Serve6(ctx, v.ID) }
+			out["ntp6/"+v.ID] = func(ctx context.Context) error { return n.ntp.Serve6(ctx, v.ID) }
+		}
+		if v.DNS {
+			out["dns/"+v.ID] = func(ctx context.Context) error { return n.dns.Serve(ctx, v.ID) }
+		}
+		if v.LogFlows {
+			out["flow/"+v.ID] = func(ctx context.Context) error { return n.logFlows(ctx, v.ID) }
+		}
+		for _, s := range v.Subnets {
+			seg := dhcp.Segment{VPCID: v.ID, SubnetID: s.ID, Device: plan.BridgeName(s.ID)}
+			out["dhcp/"+s.ID] = func(ctx context.Context) error { return n.dhcp.Serve(ctx, seg) }
+			if s.CIDR6.IsValid() && !input.NoIPv6 { // another block is another service
+				seg6 := dhcp.Segment6{Segment: seg, CIDR: s.CIDR6, Router: plan.RouterLinkLocal}
+				out["dhcp6/"+s.ID+"/"+s.CIDR6.String()] = func(ctx context.Context) error { return n.dhcp.Serve6(ctx, seg6) }
+			}
+		}
+		for _, i := range v.Interfaces {
+			if i.ClientVPN != nil {
+				out["vpn/"+i.ID] = func(ctx context.Context) error { return n.serveVPN(ctx, v.ID, i.ID) }
+			}
+			if i.VPCEndpoint {
+				out["endpoint/"+i.ID] = func(ctx context.Context) error { return n.serveEndpoint(ctx, v.ID, i.ID) }
+			}
+			if i.Balancer {
+				out["balancer/"+i.ID] = func(ctx context.Context) error { return n.balance(ctx, v.ID, i.ID) }
+			}
+		}
+		n.imds.Changed(v.ID)
+	}
+	return out
+}
+
+// serve starts what is wanted and does not run yet.
+func (n *Network) serve(wanted map[string]func(context.Context) error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.ctx == nil || n.ctx.Err() != nil {
+		return
+	}
+	for key, serve := range wanted {
+		n.start(key, serve)
+	}
+}
+
+// start runs a service until it is stopped, again after a pause if it fails.
+// The caller holds mu.
+func (n *Network) start(key string, serve func(context.Context) error) {
+	if n.services[key] != nil {
+		return
+	}
+	ctx, cancel := context.WithCancel(n.ctx)
+	s := &service{cancel: cancel, done: make(chan struct{})}
+	n.services[key] = s
+	go func() {
+		defer close(s.done)
+		for ctx.Err() == nil {
+			if err := serve(ctx); err != nil && ctx.Err() == nil {
+				n.cfg.Log.Warn("a VPC service failed; restarting it", "service", key, "err", err)
+			}
+			select {
+			case <-ctx.Done():
+			case <-time.After(200 * time.Millisecond):
+			}
+		}
+	}()
+}
+
+// stopServices ends those that are not to be kept, and waits for them.
+func (n *Network) stopServices(keep map[string]func(context.Context) error) {
+	n.mu.Lock()
+	var ended []*service
+	for key, s := range n.services {
+		if keep[key] == nil {
+			s.cancel()
+			ended = append(ended, s)
+			delete(n.services, key)
+		}
+	}
+	n.mu.Unlock()
+	for _, s := range ended {
+		<-s.done
+	}
+}

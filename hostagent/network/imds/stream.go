@@ -1,0 +1,22 @@
+package imds
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"github.com/micacloud/mica/internal/guest/guestexec"
+)
+
+// OpenStream starts a script in a guest, and returns the connection that the script opens to this service. Session
+// Manager uses it, because a guest reaches this address regardless of routes and security groups.
+func (s *Server) OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error) {
+	return s.streams.Open(ctx, agent, instance, script, Address, Address6)
+}
+
+// acceptStream reveals no metadata, so it also works for an instance whose metadata endpoint is disabled.
+func (v *vpc) acceptStream(w http.ResponseWriter, r *http.Request, instance string) {
+	if !v.streams.Accept(w, r, instance) {
+		fail(w, http.StatusForbidden)
+	}
+}

@@ -1,0 +1,70 @@
+package snapshot
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/micacloud/mica/internal/base/atomicfile"
+)
+
+// moment is what is known of a volume's last snapshot.
+type moment struct {
+	Snapshot   string // a bitmap in the volume's file has what changed since this one
+	Checkpoint string // the bitmap's name; volumes of one guest that had snapshots at one moment have the same
+	Definition string // libvirt's, by which it knows the bitmap again
+	Stored     int64  // by the snapshot, for who has not heard of its end
+}
+
+const momentSuffix = ".json"
+
+func (m *Maker) file(volume string) string { return filepath.Join(m.Dir, volume+momentSuffix) }
+
+func (m *Maker) last(volume string) (last moment) {
+	b, err := os.ReadFile(m.file(volume))
+	if err == nil {
+		err = json.Unmarshal(b, &last)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		m.Log.Warn("the changed blocks of a volume are unknown; comparing the whole volume", "volume", volume, "err", err)
+		return moment{}
+	}
+	return last
+}
+
+func (m *Maker) remember(volume string, last moment) error {
+	b, err := json.Marshal(last)
+	if err == nil {
+		err = os.MkdirAll(m.Dir, 0o700)
+	}
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(m.file(volume), b, 0o600)
+}
+
+// Forget drops what is known of a volume that is gone.
+func (m *Maker) Forget(volume string) error {
+	if err := os.Remove(m.file(volume)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// of returns the volumes whose last snapshots were of a checkpoint.
+func (m *Maker) of(checkpoint string) (volumes []string, err error) {
+	all, err := os.ReadDir(m.Dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	for _, e := range all {
+		volume, ok := strings.CutSuffix(e.Name(), momentSuffix)
+		if ok && m.last(volume).Checkpoint == checkpoint {
+			volumes = append(volumes, volume)
+		}
+	}
+	return volumes, err
+}

@@ -1,0 +1,90 @@
+package bounded
+
+import (
+	"encoding/xml"
+	"fmt"
+	"strings"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+)
+
+func checkYAML(text string) error {
+	var root yaml.Node
+	if err := yaml.Unmarshal([]byte(text), &root); err != nil {
+		return err
+	}
+	if err := CheckYAML(&root); err != nil {
+		return err
+	}
+	return root.Decode(new(any))
+}
+
+func TestLimits(t *testing.T) {
+	aliases := "a0: &a0 [x, x, x, x]\n"
+	for n := 1; n < 12; n++ {
+		aliases += fmt.Sprintf("a%d: &a%[1]d [*a%d, *a%[2]d, *a%[2]d, *a%[2]d]\n", n, n-1)
+	}
+	checkXML := func(text string) error { return CheckXML([]byte(text), 3) }
+	compile := func(text string) error { _, err := Regexp(text, new(500)); return err }
+	for _, c := range []struct {
+		check      func(string) error
+		text, want string
+	}{
+		{CheckJSON[string], `["\"` + strings.Repeat("[,", MaxValues) + `"]`, ""},
+		{CheckJSON[string], "[" + strings.Repeat("0,", MaxValues) + "0]", "values"},
+		{CheckJSON[string], strings.Repeat("[", MaxDepth+1), "nesting"},
+		{checkXML, `<?xml version="1.0"?><a b="<c/>"><!-- <d/> --><![CDATA[<e/>]]></a>`, "elements"},
+		{checkXML, `<a b="<c/><c/>"><!-- <d/><d/> --></a>`, ""},
+		{checkXML, `<a b="" c="" d=""/>`, "elements"},
+		{checkXML, `<!DOCTYPE a><a/>`, "declarations"},
+		{checkYAML, "a: &x [1]\nb: *x", ""},
+		{checkYAML, strings.Repeat("a: 1\n", 900), `line 2: the key "a" is repeated`},
+		{checkYAML, aliases, "values"},
+		{compile, `(?i)^[a-z0-9\pL]{1,63}$`, ""},
+		{compile, `(?i)` + strings.Repeat(`[A-\x{1E942}]`, 2), "too wide"},
+		{compile, `a{999}`, "repetitions"},
+	} {
+		if err := c.check(c.text); (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%.60s: got %v, want %q", c.text, err, c.want)
+		}
+	}
+}
+
+func TestMemoKeepsRecentResults(t *testing.T) {
+	memo, computed := Memo[int]{Size: 2}, 0
+	for _, c := range []struct {
+		texts string
+		want  int
+	}{{"a b", 1}, {"ab ", 2}, {"a b", 1}, {"c", 3}, {"d", 4}, {"e", 5}, {"f", 6}, {"a b", 7}} {
+		if got, _ := memo.Get(func() (int, error) { computed++; return computed, nil }, strings.Split(c.texts, " ")...); got != c.want {
+			t.Errorf("%q: got %d, want %d", c.texts, got, c.want)
+		}
+	}
+}
+
+// What a check accepts must be cheap for the real parser, and have no more elements than the check counted.
+func FuzzChecks(f *testing.F) {
+	boundedtest.Fuzz(f, func(t *testing.T, text string) {
+		_, _ = UnmarshalJSON(text, new(any)), checkYAML(text)
+		_, _ = Regexp(text, new(2000))
+
+		const most = 4
+		if CheckXML([]byte(text), most) != nil {
+			return
+		}
+		for d, elements := xml.NewDecoder(strings.NewReader(text)), 0; ; {
+			token, err := d.Token()
+			if err != nil {
+				return
+			}
+			if start, ok := token.(xml.StartElement); ok {
+				if elements += 1 + len(start.Attr); elements > most {
+					t.Fatalf("%q has more than %d elements and attributes", text, most)
+				}
+			}
+		}
+	}, `{"a":[1,"\"["]}`, "a: &x [1]\nb: *x", `(?i)[a-\x{17f}]{2,9}\pL`, `<?a?><a b='>'><!-- - --><![CDATA[]]><c/></a>`)
+}

@@ -1,0 +1,35 @@
+package apibench
+
+import (
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/bench/raftbench"
+)
+
+// The bars themselves are `make bench`'s; this shows that both sides can be measured.
+func TestMutations(t *testing.T) {
+	for _, clients := range []int{1, 256} {
+		raw, err := raftbench.RawApply(t.TempDir(), clients, 512, 300*time.Millisecond)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ours, err := Mutations(t.TempDir(), clients, 20*clients)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if ours.Clients != clients || ours.Rate <= 0 || ours.P50 <= 0 {
+			t.Errorf("%+v", ours)
+		}
+		t.Logf("raw %v; ours %v: p50 x%.2f, rate x%.2f", raw, ours, float64(ours.P50)/float64(raw.P50), ours.Rate/raw.Rate)
+	}
+}
+
+// BenchmarkMutations is for a profile of the whole chain: -benchtime 50000x -cpuprofile FILE.
+func BenchmarkMutations(b *testing.B) {
+	r, err := Mutations(b.TempDir(), 256, b.N)
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.ReportMetric(r.Rate, "calls/s")
+}

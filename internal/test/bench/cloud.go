@@ -1,0 +1,201 @@
+package main
+
+import (
+	"context"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/internal/test/testkit"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+)
+
+// prefix of this program's names on the host.
+const prefix = "mbench"
+
+var signer = auth.Signer{AccessKey: "AKIABENCHBENCHBENCH0", Secret: "bench", Region: "eu-central-1", Service: "ec2"}
+
+// cloud is a `mica up` of the bench's own.
+type cloud struct {
+	dir, bin, address string
+	process           *harness.Process
+	sim               []string // flags of simulated hosts; nil: guests are real
+	settings          []string // further flags of mica up
+	signer            auth.Signer
+}
+
+// lockFile is held by the one bench on the machine that boots guests: their names are
+// fixed, so that the next run finds what a killed one left.
+var lockFile = filepath.Join(os.TempDir(), "mica-bench.lock")
+
+func lock() (unlock func(), err error) {
+	f, err := os.OpenFile(lockFile, os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	if err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+		f.Close()
+		return nil, fmt.Errorf("another bench runs guests on this machine (%s): %w", lockFile, err)
+	}
+	return func() { f.Close() }, nil
+}
+
+// withCloud runs fn with a cloud, and removes all of it. settings are further flags of mica up.
+func withCloud(ctx context.Context, fn func(*cloud) error, settings ...string) error {
+	mode, err := acceleration()
+	if err != nil {
+		return err
+	}
+	unlock, err := lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	return scratch(func(dir string) error {
+		if err := os.Chmod(dir, 0o711); err != nil { // QEMU's user has to get in
+			return err
+		}
+		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer}
+		c.settings = append([]string{"--accel", string(mode)}, settings...)
+		if err := harness.Build(ctx, c.bin); err != nil {
+			return err
+		}
+		// What a bench that was killed left has the same names.
+		if err := command(ctx, c.bin, append([]string{"down"}, c.flags()...)...); err != nil {
+			return err
+		}
+		err := c.up()
+		if err == nil {
+			err = fn(c)
+		}
+		return errors.Join(err, c.down())
+	})
+}
+
+func command(ctx context.Context, name string, args ...string) error {
+	out, err := exec.CommandContext(ctx, name, args...).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("%s %s: %w: %s", name, strings.Join(args, " "), err, strings.TrimSpace(string(out)))
+	}
+	return nil
+}
+
+func (c *cloud) flags() []string {
+	return []string{"--data-dir", c.dir + "/data", "--run-dir", c.dir + "/run", "--name-prefix", prefix}
+}
+
+func (c *cloud) up() (err error) {
+	port, err := testkit.FindPort()
+	if err != nil {
+		return err
+	}
+	c.address = fmt.Sprint("127.0.0.1:", port)
+	args := append([]string{"up", "--region", c.signer.Region, "--zones", "a", "--listen", "", "--listen-http", c.address,
+		"--root-access-key", c.signer.AccessKey, "--root-secret-key", c.signer.Secret, "--throttle=false", "--public-pool", "100.126.255.0/24"}, c.flags()...)
+	if c.process, err = harness.Start(exec.Command(c.bin, slices.Concat(args, c.sim, c.settings)...), c.dir+"/mica.log"); err != nil {
+		return err
+	}
+	return c.process.Ready(c.address, time.Minute)
+}
+
+// stop ends the process, by force if it takes long. Guests go on.
+func (c *cloud) stop() {
+	if c.process != nil {
+		_ = c.process.End(syscall.SIGINT, 20*time.Second) // it has ended in either case
+	}
+}
+
+// down ends the cloud, its guests and its networks, whatever became of ctx.
+func (c *cloud) down() error {
+	c.stop()
+	if c.sim != nil { // nothing of it is on the host
+		return nil
+	}
+	return command(context.Background(), c.bin, append([]string{"down"}, c.flags()...)...)
+}
+
+// mica runs a subcommand and returns what it printed.
+func (c *cloud) mica(ctx context.Context, args ...string) (string, error) {
+	out, err := exec.CommandContext(ctx, c.bin, append(args, c.flags()...)...).Output()
+	return strings.TrimSpace(string(out)), err
+}
+
+// call makes a signed call of an action and decodes the answer.
+func (c *cloud) call(ctx context.Context, out any, action string, params ...string) error {
+	signer, version := c.signer, "2016-11-15"
+	if name, ok := strings.CutPrefix(action, "elb:"); ok {
+		signer.Service, version, action = "elasticloadbalancing", "2015-12-01", name
+	}
+	status, b, err := harness.Call(ctx, http.DefaultClient, signer, "http://"+c.address, harness.Form(action, version, params...))
+	if err != nil {
+		return err
+	}
+	if status != http.StatusOK {
+		return fmt.Errorf("%s: %d: %s", action, status, b)
+	}
+	if out == nil {
+		return nil
+	}
+	return xml.Unmarshal(b, out)
+}
+
+// instance is what the benches read of one.
+type instance struct {
+	ID      string `xml:"instanceId"`
+	State   string `xml:"instanceState>name"`
+	Public  string `xml:"ipAddress"`
+	Private string `xml:"privateIpAddress"`
+}
+
+// run launches an instance.
+func (c *cloud) run(ctx context.Context, params ...string) (instance, error) {
+	var out struct {
+		Instances []instance `xml:"instancesSet>item"`
+	}
+	if err := c.call(ctx, &out, "RunInstances", append([]string{"MinCount", "1", "MaxCount", "1"}, params...)...); err != nil {
+		return instance{}, err
+	}
+	return out.Instances[0], nil
+}
+
+// await polls until an instance is in a state.
+func (c *cloud) await(ctx context.Context, id, state string) (instance, error) {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
+	defer cancel()
+	for {
+		var out struct {
+			Instances []instance `xml:"reservationSet>item>instancesSet>item"`
+		}
+		if err := c.call(ctx, &out, "DescribeInstances", "InstanceId.1", id); err != nil {
+			return instance{}, err
+		}
+		if i := out.Instances[0]; i.State == state {
+			return i, nil
+		} else if i.State == "terminated" {
+			return i, fmt.Errorf("%s is terminated, not %s", id, state)
+		}
+		select {
+		case <-ctx.Done():
+			return instance{}, fmt.Errorf("%s is not %s: %w", id, state, ctx.Err())
+		case <-time.After(2 * time.Millisecond):
+		}
+	}
+}
+
+func (c *cloud) terminate(ctx context.Context, id string) error {
+	if err := c.call(ctx, nil, "TerminateInstances", "InstanceId.1", id); err != nil {
+		return err
+	}
+	_, err := c.await(ctx, id, "terminated")
+	return err
+}

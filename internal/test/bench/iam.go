@@ -1,0 +1,128 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/harness"
+)
+
+// A user of five groups has ten policies of each, and a policy 20 statements.
+const (
+	rightsGroups     = 5
+	rightsPolicies   = 10
+	rightsStatements = 20
+)
+
+// rights launches an instance and describes it, as a user with 50 policies and as the account's root, who is asked for none.
+func rights(ctx context.Context, quick bool) (ours, baseline float64, err error) {
+	err = scratch(func(dir string) (err error) {
+		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
+			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "1024", "--sim-memory", "2048G", "--pprof", "--log-level", "warn",
+		}}
+		if err := harness.Build(ctx, c.bin); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, c.down()) }()
+		if err := c.up(); err != nil {
+			return err
+		}
+		root, err := newLauncher(ctx, c, 0)
+		if err != nil {
+			return err
+		}
+		amy := *c
+		if err := c.user(ctx, &amy); err != nil {
+			return err
+		}
+		user := &launcher{cloud: &amy, image: root.image, subnets: root.subnets}
+		span, rounds := pick(quick, 200*time.Millisecond, 3*time.Second), pick(quick, 1, 6)
+		side := func(l *launcher) func() (time.Duration, error) {
+			return func() (time.Duration, error) { return l.pairs(ctx, span) }
+		}
+		if path := os.Getenv("MICA_PROFILE"); path != "" { // of both, for people
+			go func() { _ = root.profile(ctx, path) }()
+		}
+		userTakes, rootTakes, err := turns(rounds, side(user), side(root))
+		ours, baseline = 1/userTakes, 1/rootTakes
+		return err
+	})
+	return ours, baseline, err
+}
+
+// pairs launches and describes for a while, and returns the time that both together took.
+func (l *launcher) pairs(ctx context.Context, span time.Duration) (time.Duration, error) {
+	var all []string
+	var took time.Duration
+	for took < span {
+		began := time.Now()
+		ids, err := l.launch(ctx, 1)
+		if err == nil {
+			err = l.call(ctx, nil, "DescribeInstances", "InstanceId.1", ids[0])
+		}
+		if err != nil {
+			return 0, err
+		}
+		took += time.Since(began)
+		all = append(all, ids...)
+	}
+	err := inParts(all, func(params ...string) error { return l.call(ctx, nil, "TerminateInstances", params...) })
+	return took / time.Duration(len(all)), errors.Join(err, inParts(all, func(params ...string) error { return l.settle(ctx, params...) }))
+}
+
+// user makes a user who may do what the bench does by the last statement of the last policy, and has as sign for them.
+func (c *cloud) user(ctx context.Context, as *cloud) error {
+	iam := *c
+	iam.signer.Service = "iam"
+	do := func(out any, action string, params ...string) error {
+		return iam.call(ctx, out, action, append(params, "Version", "2010-05-08")...)
+	}
+	if err := do(nil, "CreateUser", "UserName", "amy"); err != nil {
+		return err
+	}
+	for g := range rightsGroups {
+		group := "g" + strconv.Itoa(g)
+		if err := errors.Join(do(nil, "CreateGroup", "GroupName", group), do(nil, "AddUserToGroup", "GroupName", group, "UserName", "amy")); err != nil {
+			return err
+		}
+		for p := range rightsPolicies {
+			var made struct {
+				ARN string `xml:"CreatePolicyResult>Policy>Arn"`
+			}
+			name := fmt.Sprintf("%s-%d", group, p)
+			if err := do(&made, "CreatePolicy", "PolicyName", name, "PolicyDocument", rightsDocument(g*rightsPolicies+p)); err != nil {
+				return err
+			}
+			if err := do(nil, "AttachGroupPolicy", "GroupName", group, "PolicyArn", made.ARN); err != nil {
+				return err
+			}
+		}
+	}
+	var key struct {
+		ID     string `xml:"CreateAccessKeyResult>AccessKey>AccessKeyId"`
+		Secret string `xml:"CreateAccessKeyResult>AccessKey>SecretAccessKey"`
+	}
+	if err := do(&key, "CreateAccessKey", "UserName", "amy"); err != nil {
+		return err
+	}
+	as.signer.AccessKey, as.signer.Secret = key.ID, key.Secret
+	return nil
+}
+
+// rightsDocument is a policy as people write them: for some actions, on things with a tag.
+func rightsDocument(n int) string {
+	statements := make([]string, rightsStatements)
+	for s := range statements {
+		statements[s] = fmt.Sprintf(`{"Effect":"Allow","Action":["ec2:Run*","ec2:Describe*","ec2:StopInstances"],"Resource":"arn:aws:ec2:*:*:*/*%d-%d","Condition":{"StringEquals":{"aws:ResourceTag/team":"team-%d","aws:RequestedRegion":"eu-central-1"}}}`, n, s, s)
+	}
+	if n == rightsGroups*rightsPolicies-1 {
+		statements[len(statements)-1] = `{"Effect":"Allow","Action":"ec2:*","Resource":"*"}`
+	}
+	return `{"Version":"2012-10-17","Statement":[` + strings.Join(statements, ",") + `]}`
+}

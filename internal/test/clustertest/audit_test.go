@@ -1,0 +1,37 @@
+package clustertest
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// TestEveryServerFindsAllCalls, whichever server answered them, also one that was killed since.
+func TestEveryServerFindsAllCalls(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 3, 1)
+	leader, _ := c.Leader()
+	for _, s := range c.Servers {
+		if _, f := s.Call(t.Context(), "CreateKeyPair", "KeyName", "by-"+s.Name, "KeyType", "ed25519"); f != nil {
+			t.Fatal(f)
+		}
+	}
+	allFind := func() {
+		for _, asked := range c.Servers {
+			for _, s := range c.Servers {
+				testkit.Wait(t, patience, asked.Name+" to find the call at "+s.Name, func() bool {
+					return strings.Contains(asked.post("cloudtrail", "{}", http.Header{
+						"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101.LookupEvents"},
+					}), "by-"+s.Name)
+				})
+			}
+		}
+	}
+	allFind()
+	leader.Kill()
+	leader.Up()
+	leader.Ready()
+	allFind()
+}

@@ -1,0 +1,82 @@
+package clustertest
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// awaitS3 repeats a request to S3 until its response has a status, and returns the response's body.
+func (p *Process) awaitS3(status int, method, path, body string) string {
+	p.t.Helper()
+	var answer []byte
+	testkit.Wait(p.t, patience, p.Name+" to answer "+method+" "+path+" with "+http.StatusText(status), func() bool {
+		r, err := http.NewRequest(method, "http://"+p.HTTP+path, strings.NewReader(body))
+		if err == nil {
+			err = auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "s3"}.Sign(r, []byte(body), time.Now())
+		}
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		resp, err := http.DefaultClient.Do(r)
+		if err != nil {
+			return false
+		}
+		defer resp.Body.Close()
+		answer, err = io.ReadAll(resp.Body)
+		return err == nil && resp.StatusCode == status
+	})
+	return string(answer)
+}
+
+// TestServerWithTheBucketsStays also removes the leader through a follower.
+func TestServerWithTheBucketsStays(t *testing.T) {
+	c := Start(t, 3, 0)
+	leader, follower := c.Leader()
+	follower.awaitS3(http.StatusOK, "PUT", "/data", "")
+	testkit.Wait(t, patience, "the status to name the server", func() bool {
+		return strings.Contains(follower.MustCLI("cluster", "status"), "("+leader.ID()+") has the objects of 1 S3 bucket")
+	})
+
+	if out := follower.MustCLI("cluster", "remove", leader.ID(), "--dry-run"); !strings.Contains(out, "bucket data: lost") {
+		t.Errorf("the dry run printed %q", out)
+	}
+	if out, err := follower.CLI("cluster", "remove", leader.ID(), "--force"); err == nil || !strings.Contains(out+err.Error(), "only current copy") {
+		t.Fatalf("without --lost: %q, %v", out, err)
+	}
+	follower.awaitS3(http.StatusOK, "GET", "/data", "")
+	if out := follower.MustCLI("cluster", "remove", leader.ID(), "--lost"); !strings.Contains(out, "bucket data: lost") {
+		t.Errorf("the removal printed %q", out)
+	}
+	follower.awaitS3(http.StatusOK, "PUT", "/data/new", "the bucket is empty, and works")
+}
+
+func TestBucketsOutliveTheLeader(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
+	for name, flags := range map[string][]string{"own directories": nil, "shared directory": {"--buckets", t.TempDir()}} {
+		t.Run(name, func(t *testing.T) {
+			c, content := Start(t, 3, 0, flags...), strings.Repeat("object", 1<<20)
+			leader, follower := c.Leader()
+			follower.awaitS3(http.StatusOK, "PUT", "/data", "")
+			follower.awaitS3(http.StatusOK, "PUT", "/data/a%20b", content)
+			leader.Kill()
+			if flags == nil {
+				follower.awaitS3(http.StatusServiceUnavailable, "GET", "/data", "")
+			} else {
+				follower.awaitS3(http.StatusOK, "PUT", "/data/meanwhile", "x")
+			}
+			leader.Up()
+			leader.Ready()
+			for _, s := range c.Servers {
+				if s.awaitS3(http.StatusOK, "GET", "/data/a%20b", "") != content {
+					t.Errorf("%s returns another object", s.Name)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,84 @@
+package clustertest
+
+import (
+	"encoding/pem"
+	"net/http"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/crypto/join"
+	"github.com/micacloud/mica/internal/crypto/pki"
+)
+
+// forged makes a certificate as somebody can who took the authority's key along.
+func forged(t *testing.T, ca *pki.Authority, role pki.Role, id string) *pki.Member {
+	t.Helper()
+	m, err := pki.Join(t.TempDir(), func(csr []byte) (leaf, root []byte, err error) {
+		leaf, err = ca.Sign(csr, pki.Identity{Role: role, ID: id}, time.Hour)
+		block, _ := pem.Decode(ca.PEM())
+		return leaf, block.Bytes, err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
+// status asks a server's port how it is, as a member.
+func (p *Process) status(m *pki.Member) error {
+	client := &http.Client{Timeout: patience, Transport: &http.Transport{
+		TLSClientConfig: m.ClientConfig(join.ProtoHTTP, func(pki.Identity) error { return nil }), DisableKeepAlives: true,
+	}}
+	resp, err := client.Get("https://" + p.Address + "/v1/peer/status")
+	if err == nil {
+		resp.Body.Close()
+	}
+	return err
+}
+
+// TestTheAuthoritysWordIsNotEnough: whoever has its key, as a server that was removed does, gets in
+// neither as a new member nor as one that is listed.
+func TestTheAuthoritysWordIsNotEnough(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 3, 1)
+	s, other, host := c.Servers[0], c.Servers[1], c.Agents[0]
+	ca, err := s.ca(t)
+	if err != nil {
+		t.Fatal(err)
+	}
+	own, err := pki.OpenMember(filepath.Join(other.Data(), "pki"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.status(own); err != nil {
+		t.Errorf("a server that is listed: %v", err)
+	}
+	for what, m := range map[string]*pki.Member{
+		"a new server":       forged(t, ca, pki.RoleServer, ids.New(ids.Server)),
+		"the other server":   forged(t, ca, pki.RoleServer, other.ID()),
+		"a new host":         forged(t, ca, pki.RoleHost, ids.New(ids.Host)),
+		"the host, again":    forged(t, ca, pki.RoleHost, host.ID()),
+		"a server as a host": forged(t, ca, pki.RoleHost, other.ID()),
+	} {
+		for _, to := range c.Servers {
+			if err := to.status(m); !pki.Refused(err) {
+				t.Errorf("%s at %s: %v", what, to.Name, err)
+			}
+		}
+	}
+	if log := s.LogTail(1 << 20); !strings.Contains(log, "mica cluster authority replace") {
+		t.Error("the operator does not hear of it")
+	}
+	// The real ones go on, and are known by what each server kept, when none has a state yet.
+	for _, p := range append(c.Servers[:3:3], host) {
+		p.Kill()
+	}
+	for _, p := range append(c.Servers[:3:3], host) {
+		p.Up()
+	}
+	c.Wait("all to be back", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 1 })
+}

@@ -1,0 +1,118 @@
+package clustertest
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// TestEndedAfterTheBackup: what users ended after the backup is what they made of it when it is
+// restored, and nothing that ended by itself.
+func TestEndedAfterTheBackup(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 1, 1)
+	was, file := c.Servers[0], filepath.Join(c.dir, "backup")
+	body := was.Must("RunInstances", "ImageId", c.image(was), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "both")
+	terminated, stopped := instances(t, body)[0], instances(t, body)[1]
+	c.running(terminated)
+	c.running(stopped)
+	was.MustCLI("cluster", "backup", file)
+	was.Must("TerminateInstances", "InstanceId.1", terminated)
+	was.Must("StopInstances", "InstanceId.1", stopped)
+	are := func(s *Process) func() bool {
+		return func() bool {
+			one, f := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", terminated)
+			two, g := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", stopped)
+			return f == nil && g == nil && strings.Contains(one, "<name>terminated</name>") && strings.Contains(two, "<name>stopped</name>")
+		}
+	}
+	testkit.Wait(t, patience, "both to end", are(was))
+	testkit.Wait(t, patience, "the disk to be deleted", func() bool {
+		disk, err := simdisk.Open(filepath.Join(c.Agents[0].Data(), "sim", "sim-001", "disk"))
+		return err == nil && len(disk.Names(simdisk.Volumes)) == 1
+	})
+	was.Kill()
+	s := c.Server("n1")
+	s.hasKeysOf(t, was)
+	s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address)
+	s.Up()
+	c.Servers = []*Process{s}
+	s.Ready()
+	host := c.Agents[0]
+	host.Stop()
+	host.Up("--join", s.Address, "--token", c.Token("agent"))
+	testkit.Wait(t, patience, "both to be as they were", are(s))
+	for _, id := range []string{terminated, stopped} {
+		if out := s.MustCLI("explain", "instance", id); !strings.Contains(out, "after that backup was created") {
+			t.Errorf("explained as:\n%s", out)
+		}
+	}
+	s.Must("StartInstances", "InstanceId.1", stopped)
+	c.running(stopped)
+}
+
+// TestYoungerThanTheBackup: guests that were launched after the backup run on when it is restored.
+// They are shown, hold their room, and are adopted or ended by a word.
+func TestYoungerThanTheBackup(t *testing.T) {
+	t.Parallel()
+	c := Start(t, 1, 1)
+	old, file := c.launch(), filepath.Join(c.dir, "backup")
+	c.Servers[0].MustCLI("cluster", "backup", file)
+	body := c.Servers[0].Must("RunInstances", "ImageId", c.image(c.Servers[0]), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "young")
+	young, other := instances(t, body)[0], instances(t, body)[1]
+	c.running(young)
+	c.running(other)
+	was := c.Servers[0]
+	was.Kill()
+	if err := os.RemoveAll(was.Data()); err != nil {
+		t.Fatal(err)
+	}
+	s := c.Server("n1")
+	s.hasKeysOf(t, was)
+	s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address)
+	s.Up()
+	c.Servers = []*Process{s}
+	s.Ready()
+	host := c.Agents[0]
+	host.Stop()
+	host.Up("--join", s.Address, "--token", c.Token("agent"))
+	c.Wait("the host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
+	shown := func(ids ...string) func() bool {
+		return func() bool {
+			list := s.MustCLI("host", "list")
+			for _, id := range []string{young, other} {
+				want := false
+				for _, x := range ids {
+					want = want || x == id
+				}
+				if strings.Contains(list, "mica instance adopt "+id) != want {
+					return false
+				}
+			}
+			return strings.Contains(list, " 3 ") == (len(ids) == 2) // guests: they hold their room
+		}
+	}
+	testkit.Wait(t, patience, "the younger guests to be shown", shown(young, other))
+	if out := s.MustCLI("explain", "instance", young); !strings.Contains(out, "unknown guest "+young) || !strings.Contains(out, "guest       boot 1 is running") {
+		t.Errorf("explained as:\n%s", out)
+	}
+
+	s.MustCLI("instance", "adopt", young)
+	c.running(young)
+	s.MustCLI("instance", "end", other, "--delete-volume")
+	testkit.Wait(t, patience, "none to be left", shown())
+	c.running(old)
+	s.Must("TerminateInstances", "InstanceId.1", young)
+	testkit.Wait(t, patience, "the adopted one to end by the API's word", func() bool {
+		body, f := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", young)
+		return f == nil && strings.Contains(body, "<name>terminated</name>")
+	})
+	if out := s.MustCLI("explain", "instance", old); strings.Contains(out, "Boot 2 ") {
+		t.Errorf("the older guest was started again:\n%s", out)
+	}
+}

@@ -1,0 +1,214 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// Browser is a page of Debian's Chromium that looks at this cloud's web console.
+type Browser struct {
+	m       *Mica
+	ctx     context.Context
+	Trouble []string // what the page's script or its policy complained of
+
+	inspected map[string]bool
+}
+
+// Browser opens the console. The browser ends with the test.
+func (m *Mica) Browser() *Browser {
+	m.t.Helper()
+	testkit.NeedProgram(m.t, "chromium")
+	options := append(chromedp.DefaultExecAllocatorOptions[:],
+		chromedp.ExecPath("chromium"), chromedp.WindowSize(1440, 900), chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("ignore-certificate-errors", true)) // tests have servers of their own
+	if os.Geteuid() == 0 { // Chromium does not start as root otherwise
+		options = append(options, chromedp.NoSandbox)
+	}
+	all, end := chromedp.NewExecAllocator(context.Background(), options...)
+	ctx, leave := chromedp.NewContext(all, chromedp.WithErrorf(func(string, ...any) {})) // of events that are newer than the library
+	m.t.Cleanup(func() { leave(); end() })
+	b := &Browser{m: m, ctx: ctx, inspected: map[string]bool{}}
+	chromedp.ListenTarget(ctx, func(event any) {
+		switch e := event.(type) {
+		case *runtime.EventExceptionThrown:
+			b.Trouble = append(b.Trouble, e.ExceptionDetails.Error())
+		case *runtime.EventConsoleAPICalled:
+			if e.Type == runtime.APITypeError {
+				for _, a := range e.Args {
+					b.Trouble = append(b.Trouble, string(a.Value)+a.Description)
+				}
+			}
+		}
+	})
+	if err := chromedp.Run(ctx); err != nil { // the browser lives as long as the context of this first call
+		m.t.Fatal(err)
+	}
+	b.Do(chromedp.Navigate(b.At("/")))
+	return b
+}
+
+// At is the address of a page.
+func (b *Browser) At(path string) string { return "http://" + b.m.HTTP + path }
+
+// Do carries out actions, each of which waits for what it needs.
+func (b *Browser) Do(actions ...chromedp.Action) {
+	b.m.t.Helper()
+	ctx, cancel := context.WithTimeout(b.ctx, time.Minute)
+	defer cancel()
+	err := chromedp.Run(ctx, actions...)
+	for err != nil && strings.Contains(err.Error(), "ERR_NETWORK_CHANGED") { // another test made an interface: a page did not begin to load
+		err = chromedp.Run(ctx, actions...)
+	}
+	if err != nil {
+		b.m.t.Fatalf("the browser: %v\non the page:\n%s\n%s", err, b.text(), strings.Join(b.Trouble, "\n"))
+	}
+}
+
+func (b *Browser) text() (out string) {
+	ctx, cancel := context.WithTimeout(b.ctx, 10*time.Second)
+	defer cancel()
+	_ = chromedp.Run(ctx, chromedp.Evaluate("document.body.innerText", &out)) // it is for a message about something else
+	return out
+}
+
+// Sees waits until the page shows a text.
+func (b *Browser) Sees(text string) {
+	b.m.t.Helper()
+	b.Do(chromedp.Poll(fmt.Sprintf("document.body.innerText.includes(%q)", text), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
+}
+
+// Click clicks a button or link by what it says, wherever the page moves it meanwhile.
+func (b *Browser) Click(text string) {
+	b.m.t.Helper()
+	b.click(fmt.Sprintf(`((//button|//a|//summary)[not(@disabled)][normalize-space()=%q])[1]`, text))
+}
+
+// Launch submits the launch form. Its button moves when the dry run's answer arrives, so a click at its position could miss.
+func (b *Browser) Launch() {
+	b.m.t.Helper()
+	b.click(`//*[contains(@class, "plan")]//button[contains(@class, "main")][not(@disabled)]`)
+}
+
+// click waits for a visible element with the XPath what, and clicks it.
+func (b *Browser) click(what string) {
+	b.m.t.Helper()
+	b.Do(chromedp.Poll(fmt.Sprintf(`(() => {
+		const e = document.evaluate(%q, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue;
+		if (e === null || !e.checkVisibility()) return false;
+		e.click();
+		return true;
+	})()`, what), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0)))
+}
+
+// Fill types into the field with a label.
+func (b *Browser) Fill(label, text string) {
+	b.m.t.Helper()
+	at := fmt.Sprintf(`//*[@id=//label[normalize-space()=%q]/@for]`, label)
+	b.Do(chromedp.SendKeys(at, text, chromedp.BySearch, chromedp.NodeVisible))
+}
+
+// SignIn signs in by the keys of this Mica.
+func (b *Browser) SignIn() {
+	b.m.t.Helper()
+	b.Click("Access key")
+	b.Fill("Access key", b.m.Keys.Access)
+	b.Fill("Secret key", b.m.Keys.Secret)
+	b.Click("Sign in")
+	b.Do(chromedp.WaitVisible("#page"))
+}
+
+// SignOut ends the session.
+func (b *Browser) SignOut() {
+	b.m.t.Helper()
+	b.Click("Sign out")
+	b.Sees("Password")
+}
+
+// Accessible fails for what axe finds on a page that hinders people who cannot see it, or not well, and if it is wider
+// than a phone.
+func (b *Browser) Accessible(axe, path string) {
+	b.m.t.Helper()
+	b.Do(chromedp.Navigate(b.At(path)), chromedp.Poll(`document.querySelector("h1") !== null`, nil), chromedp.Sleep(500*time.Millisecond))
+	b.accessible(axe, path)
+	b.saveShots("page " + path)
+}
+
+// accessible is Accessible for what the browser shows now. path names it in errors.
+func (b *Browser) accessible(axe, path string) {
+	b.m.t.Helper()
+	for theme, rules := range map[string]string{"light": "{}", "dark": `{runOnly: ["color-contrast"]}`} { // all else is the same in both
+		var found []string
+		b.Do(
+			emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}), // colours change at once
+			chromedp.Evaluate("if (!window.axe) {"+axe+"\n}; 0", nil),
+			chromedp.Evaluate(`axe.run(`+rules+`).then(r => r.passes.length === 0 ? ["axe looked at nothing"] : r.violations.map(v => v.id + ": " + v.nodes.map(n => n.target.join(" ") + " " + (n.any[0]?.message ?? "")).slice(0, 3).join("; ")))`, &found,
+				func(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }),
+		)
+		for _, f := range found {
+			b.m.t.Errorf("%s, %s: %s", path, theme, f)
+		}
+	}
+	var wide string
+	b.Do(emulation.SetDeviceMetricsOverride(390, 844, 1, true), chromedp.Sleep(100*time.Millisecond), chromedp.Evaluate(`document.documentElement.scrollWidth <= 390 &&
+		[...document.querySelectorAll("dialog[open]")].every(d => d.scrollWidth <= d.clientWidth) ? "" : "elements: " +
+		[...document.querySelectorAll("*")].filter(e => e.getBoundingClientRect().right > 391).slice(0, 5).map(e => e.tagName + "." + e.className).join(" ")`, &wide), emulation.ClearDeviceMetricsOverride())
+	if wide != "" {
+		b.m.t.Errorf("%s is wider than a phone: %s", path, wide)
+	}
+}
+
+// Tab moves the keyboard's focus on until it is where a person who cannot see a pointer wants it: at what has this name.
+func (b *Browser) Tab(name string) {
+	b.m.t.Helper()
+	for range 150 {
+		var at string
+		b.Do(chromedp.KeyEvent(kb.Tab), chromedp.Evaluate(`(e => (e.labels?.[0] ?? e).innerText?.trim() || e.getAttribute("aria-label") || "")(document.activeElement)`, &at))
+		if at == name || strings.HasPrefix(at, name+"\n") {
+			return
+		}
+	}
+	b.m.t.Fatalf("the keyboard does not get to %q on the page:\n%s", name, b.text())
+}
+
+// Keys types.
+func (b *Browser) Keys(text string) {
+	b.m.t.Helper()
+	b.Do(chromedp.KeyEvent(text))
+}
+
+// Saves returns the folder where files land that pages have the browser save.
+func (b *Browser) Saves() string {
+	b.m.t.Helper()
+	dir := b.m.t.TempDir()
+	b.Do(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	return dir
+}
+
+// Shot takes a picture of the whole page.
+func (b *Browser) Shot(file string, width, height int, dark bool) {
+	b.m.t.Helper()
+	theme := "light"
+	if dark {
+		theme = "dark"
+	}
+	var png []byte
+	b.Do(
+		emulation.SetDeviceMetricsOverride(int64(width), int64(height), 1, width < 500),
+		emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}), // colours change at once
+		chromedp.Sleep(300*time.Millisecond), chromedp.CaptureScreenshot(&png),
+	)
+	if err := os.WriteFile(file, png, 0o644); err != nil {
+		b.m.t.Fatal(err)
+	}
+}

@@ -1,0 +1,146 @@
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// until runs a function in the page until it returns true. The arguments are passed as JSON.
+func (b *Browser) until(what, function string, args ...any) {
+	b.m.t.Helper()
+	list, err := json.Marshal(append([]any{}, args...))
+	if err != nil {
+		b.m.t.Fatal(err)
+	}
+	poll := chromedp.Poll(fmt.Sprintf("(%s)(...%s)", function, list), nil, chromedp.WithPollingInterval(50*time.Millisecond), chromedp.WithPollingTimeout(0))
+	b.Do(chromedp.ActionFunc(func(ctx context.Context) error {
+		if err := poll.Do(ctx); err != nil {
+			return fmt.Errorf("wait for %s: %w", what, err)
+		}
+		return nil
+	}))
+}
+
+// ClickInRow clicks a button or link in the first table row or list item that contains a text.
+func (b *Browser) ClickInRow(row, button string) {
+	b.m.t.Helper()
+	b.until(fmt.Sprintf("%q in the row %q", button, row), `(row, button) => {
+		const e = [...document.querySelectorAll("#page :is(tr, li) :is(button, a)")].find((e) =>
+			!e.disabled && e.checkVisibility() && e.textContent.trim() === button && e.closest("tr, li").innerText.includes(row));
+		e?.click();
+		return e !== undefined;
+	}`, row, button)
+}
+
+// Set enters a value in the field with a label, in the open dialog if there is one. A select takes the first option
+// whose text contains the value. A check box takes "on" or "off". A file field takes a path.
+func (b *Browser) Set(label, value string) {
+	b.m.t.Helper()
+	b.until(fmt.Sprintf("the field %q to take %q", label, value), `(label, value) => {
+		document.querySelector("[data-upload]")?.removeAttribute("data-upload");
+		const within = document.querySelector("dialog[open]") ?? document;
+		const labels = [...within.querySelectorAll("label")], text = (l) => l.textContent.trim();
+		const e = (labels.find((l) => text(l) === label) ?? labels.find((l) => text(l).startsWith(label)))?.control;
+		if (!e || e.disabled) return false;
+		if (e.type === "file") {
+			e.dataset.upload = "";
+		} else if (e.type === "checkbox" || e.type === "radio") {
+			if (e.checked !== (value === "on")) e.click();
+		} else {
+			const option = e.options && [...e.options].find((o) => o.text.includes(value));
+			if (e.options && !option) return false;
+			e.value = option ? option.value : value;
+			for (const event of ["input", "change"]) e.dispatchEvent(new Event(event, {bubbles: true}));
+		}
+		return true;
+	}`, label, value)
+	var upload bool
+	b.Do(chromedp.Evaluate(`document.querySelector("[data-upload]") !== null`, &upload))
+	if upload {
+		b.Do(chromedp.SetUploadFiles("[data-upload]", []string{value}, chromedp.ByQuery))
+	}
+}
+
+// send fills the open dialog from pairs of label and value, submits it, and waits until its work has ended. It returns
+// the error that the dialog shows, if any.
+func (b *Browser) send(pairs []string) (refusal string) {
+	b.m.t.Helper()
+	b.until("a dialog with a form", `() => document.querySelector("dialog[open] form") !== null`)
+	for n := 0; n < len(pairs); n += 2 {
+		b.Set(pairs[n], pairs[n+1])
+	}
+	b.until("the dialog's fields to be valid", `() => document.querySelector("dialog[open] form").checkValidity()`)
+	var title string
+	b.Do(chromedp.Evaluate(`document.querySelector("dialog[open]").ariaLabel`, &title))
+	b.Inspect("dialog " + title)
+	b.Do(chromedp.Evaluate(`window.sent = document.querySelector("dialog[open] form"); sent.querySelector(".main").click(); 0`, nil))
+	testkit.Wait(b.m.t, 5*time.Minute, "the dialog "+title+" to finish", func() bool {
+		b.Do(chromedp.Evaluate(`!sent.isConnected ? "done" : sent.querySelector(".main").disabled ? "" : sent.querySelector(".outcome > .error")?.innerText ?? ""`, &refusal))
+		return refusal != ""
+	})
+	if refusal == "done" {
+		return ""
+	}
+	return refusal
+}
+
+// Submit fills the open dialog from pairs of label and value (see Set), submits it, and waits until it has succeeded.
+func (b *Browser) Submit(pairs ...string) {
+	b.m.t.Helper()
+	if refusal := b.send(pairs); refusal != "" {
+		b.m.t.Fatalf("the dialog failed: %s", refusal)
+	}
+}
+
+// Refused is Submit for a dialog that must fail with an error that contains a text. It then cancels the dialog.
+func (b *Browser) Refused(want string, pairs ...string) {
+	b.m.t.Helper()
+	if refusal := b.send(pairs); !strings.Contains(refusal, want) {
+		b.m.t.Fatalf("the dialog's error is %q, want %q", refusal, want)
+	}
+	b.Click("Cancel")
+}
+
+// AxeFile is the accessibility checker, which make check installs.
+const AxeFile = "../../../controlplane/console/web/node_modules/axe-core/axe.min.js"
+
+var notInFileName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// Inspect checks the accessibility and the phone width of what the browser shows now, once for each name. If
+// MICA_SHOTS is a directory, it also saves screenshots there in light, dark and phone width.
+func (b *Browser) Inspect(name string) {
+	b.m.t.Helper()
+	if b.inspected[name] {
+		return
+	}
+	b.inspected[name] = true
+	axe, err := os.ReadFile(AxeFile)
+	if err != nil {
+		testkit.Skip(b.m.t, "needs axe-core, which make check installs")
+	}
+	b.accessible(string(axe), name)
+	b.saveShots(name)
+}
+
+// saveShots saves what the browser shows in light, dark and phone width, if MICA_SHOTS names a directory.
+func (b *Browser) saveShots(name string) {
+	b.m.t.Helper()
+	if dir := os.Getenv("MICA_SHOTS"); dir != "" {
+		file := filepath.Join(dir, strings.Trim(notInFileName.ReplaceAllString(strings.ToLower(name), "-"), "-"))
+		b.Shot(file+".dark.png", 1280, 900, true)
+		b.Shot(file+".phone.png", 390, 844, false)
+		b.Shot(file+".light.png", 1280, 900, false)
+		b.Do(emulation.ClearDeviceMetricsOverride())
+	}
+}

@@ -1,0 +1,72 @@
+package e2e
+
+import (
+	"bytes"
+	"crypto/sha1"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/services"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// TestEveryServiceByCLI calls every action of the services besides EC2 with the AWS CLI, and looks at the answers. Whoever
+// adds an action adds its command to testdata/services.txt.
+func TestEveryServiceByCLI(t *testing.T) {
+	testkit.NotShort(t)
+	ca := "https://" + testkit.FreeAddress(t) // it is not contacted, because the requested certificate gets no validation record
+	flags := []string{"--issuer-reach", "127.0.0.1", "--listen-dns", testkit.FreeAddress(t), "--acme-directory", ca, "--acme-accept-terms"}
+	m, dir := Start(t, Options{Sim: true, Flags: flags}), t.TempDir()
+	block := bytes.Repeat([]byte{7}, 512<<10)
+	if err := os.WriteFile(filepath.Join(dir, "block"), block, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	saved := "\ufeff" + strings.ReplaceAll(string(testkit.Certificate(t, "web.test")), "\n", "\r\n") // as an editor on Windows does
+	public, _, _ := strings.Cut(saved, "-----BEGIN PRIVATE")
+	for name, text := range map[string]string{"web.pem": saved, "clients.pem": public} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	checksum := sha256.Sum256(block)
+
+	m.CLI("offering", "add", "--discount", "25", "--upfront", "50", "--term", "10h")
+	site := issuer(t)
+	browser := site.Client()
+	browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	signedIn, err := browser.Get(site.URL + "/sign-in?client_id=cli")
+	if err != nil {
+		t.Fatal(err)
+	}
+	signedIn.Body.Close()
+	_, token, _ := strings.Cut(strings.TrimSuffix(signedIn.Header.Get("Location"), "&state="), "id_token=")
+	refusal := m.Python(codes + `print(fails("UnauthorizedOperation", as_(sts.get_federation_token(Name="nobody")["Credentials"], "ec2").describe_vpcs).split()[-1])`)
+
+	wantCalled := testkit.CLIScript(t, m.Env(), "http://"+m.HTTP, "testdata/services.txt", "account="+Account, "image="+m.ImportTiny(), "dir="+dir,
+		"checksum="+base64.StdEncoding.EncodeToString(checksum[:]), "refusal="+refusal, fmt.Sprint("now=", time.Now().UnixMilli()),
+		"issuer="+site.URL, fmt.Sprintf("thumbprint=%x", sha1.Sum(site.Certificate().Raw)), "token="+token,
+		"public_key=ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ3o5c9QdVY0rVqGQ0yk1sW6a0h0o0cP1kXhXl4m7Z2b me@here",
+		`look={"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"ec2:Describe*","Resource":"*"}]}`)
+	for a := range services.New(services.Config{}).Registry.Actions() {
+		if a.Service == "course" || a.Service == "jobs" {
+			continue // the AWS CLI does not have them (TestCourseOnSimulatedHosts, TestSnapshotCommands)
+		}
+		switch a.Name {
+		case "GetCommandInvocation", "ListInventoryEntries", "DescribeInstancePatches", "StartSession", "ResumeSession":
+			continue // they need a real guest (TestSystemsManager)
+		}
+		// The token of a subscription comes by mail (TestPeopleAreNotified), and a renewal needs a CA (TestHostedZonesAndCertificates).
+		// S3 Control needs a host name, and is newer than Debian's CLI (TestBucketTagsThroughS3Control).
+		if a.Service != "ec2" && a.Service != "s3control" && a.Name != "ConfirmSubscription" && a.Name != "RenewCertificate" && !slices.Contains(absentBucketSettings, a.Name) {
+			wantCalled(a.Of.Signs, a.Name)
+		}
+	}
+}

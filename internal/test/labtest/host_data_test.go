@@ -1,0 +1,77 @@
+package labtest
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// says runs a command on the server, and returns the first group of a pattern that its output must match.
+func (w *labWorld) says(pattern string, args ...string) string {
+	w.t.Helper()
+	out, err := w.Mica(w.t.Context(), "s1", args...)
+	found := regexp.MustCompile(pattern).FindStringSubmatch(out)
+	if err != nil || found == nil {
+		w.t.Fatalf("mica %s printed %q (%v), want %s", strings.Join(args, " "), out, err, pattern)
+	}
+	return found[min(1, len(found)-1)]
+}
+
+func (w *labWorld) awaitOutput(pattern string, args ...string) {
+	w.t.Helper()
+	testkit.Wait(w.t, deadline, pattern, func() bool { return regexp.MustCompile(pattern).MatchString(w.mica(args...)) })
+}
+
+// The lifetime test calls the API. This test runs the operator's commands for the same things.
+func TestCommandsForAHostsData(t *testing.T) {
+	testkit.Long(t, testkit.GroupStorage)
+	need(t)
+	w := newLabWorld(t, oneServer)
+	w.mica("host", "cordon", "h2")
+	var launched struct {
+		ID string `xml:"instancesSet>item>instanceId"`
+	}
+	must(t, w.EC2(t.Context(), "RunInstances", &launched, "ImageId", w.Image(false), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
+		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", "db"))
+	w.awaitOutput(`db.*running.*h1`, "ls")
+	w.mica("host", "uncordon", "h2")
+	w.mica("stop", "db", "--force")
+	w.mica("snapshot", "db", "good")
+	volume := w.says(`vol-[0-9a-f]+`, "host", "show", "h1")
+
+	var drained adminapi.HostChange
+	if must(t, w.Admin(t.Context(), "POST /v1/hosts/h1/drain", nil, &drained)); len(drained.Stays) != 4 {
+		t.Errorf("the drain leaves %+v, want the instance, its volume, the snapshot and its image", drained.Stays)
+	}
+	w.says("h1 is empty", "host", "retire", "h1")
+	w.mica("host", "uncordon", "h1")
+	w.says(volume+" is on h1", "volume", "move", volume, "--to", "h1")
+	w.mica("start", "db")
+
+	w.Wipe("h1")
+	w.awaitOutput(`running \(impaired\)`, "ls")
+	w.says(volume+".*returns to", "host", "remove", "h1", "--lost", "--dry-run")
+	if err := w.Admin(t.Context(), "DELETE /v1/hosts/h1?lost=true&accept=other", nil, nil); err == nil || !strings.Contains(err.Error(), "nothing was changed") {
+		t.Fatalf("a removal that differs from its preview: %v", err)
+	}
+
+	rolledBack := make(chan error)
+	go func() {
+		_, err := w.Mica(t.Context(), "s1", "rollback", "db", "good", "--yes")
+		rolledBack <- err
+	}()
+	w.awaitOutput(`job-.*running`, "job", "list")
+	w.says("", "job", "cancel", w.says(`job-[0-9a-f]+`, "job", "list"))
+	if err := <-rolledBack; err == nil || !strings.Contains(err.Error(), "cancel") {
+		t.Errorf("the canceled rollback ended with %v", err)
+	}
+
+	w.Install("h1", true)
+	w.awaitOutput("mica host restore", "ls")
+	w.says(volume+".*returns to", "host", "restore", "h1", "--yes")
+	w.says("", "start", "db")
+	w.awaitOutput(`db +│ running +│`, "ls")
+}

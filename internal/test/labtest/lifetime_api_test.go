@@ -1,0 +1,144 @@
+package labtest
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/harness"
+)
+
+// send makes a request to the servers in turn, until one takes it. A request that may have been carried out is repeated only if it
+// is repeatable. The service is empty for the operator's API.
+func (w *labWorld) send(ctx context.Context, repeatable bool, service, method, path string, header http.Header, body string) (int, []byte, error) {
+	for try, began := 0, time.Now(); ; try++ {
+		w.mu.Lock()
+		server := w.Spec.Nodes()[try%w.Spec.Servers]
+		w.mu.Unlock()
+		status, answer, err := w.sendTo(ctx, server, service, method, path, header, body)
+		failed, _ := errors.AsType[*net.OpError](err)
+		notTaken := failed != nil && failed.Op == "dial" || status == http.StatusServiceUnavailable && !bytes.Contains(answer, []byte("ServiceUnavailable"))
+		if again := notTaken || repeatable && (err != nil || status >= 500); !again || time.Since(began) > deadline {
+			return status, answer, err
+		}
+		select {
+		case <-ctx.Done():
+			return 0, nil, ctx.Err()
+		case <-time.After(300 * time.Millisecond):
+		}
+	}
+}
+
+func (w *labWorld) sendTo(ctx context.Context, server lab.Node, service, method, path string, header http.Header, body string) (int, []byte, error) {
+	r, err := http.NewRequestWithContext(ctx, method, w.Spec.Endpoint(server)+path, strings.NewReader(body))
+	if err != nil {
+		return 0, nil, err
+	}
+	r.Header = header.Clone()
+	dialer := net.Dialer{Timeout: 2 * time.Second, KeepAlive: 2 * time.Second} // a machine without power does not answer
+	transport := &http.Transport{DisableKeepAlives: true, DialContext: dialer.DialContext}
+	if service == "" {
+		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return dialer.DialContext(ctx, "unix", w.Path(server.Name, "/run/mica/mica.sock"))
+		}
+	} else if err := (auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}).Sign(r, []byte(body), time.Now()); err != nil {
+		return 0, nil, err
+	}
+
+	resp, err := transport.RoundTrip(r)
+	if err != nil {
+		return 0, nil, err
+	}
+	defer resp.Body.Close()
+	answer, err := io.ReadAll(resp.Body)
+	return resp.StatusCode, answer, err
+}
+
+// EC2 implements lifetime.API. Every guest gets a shell, and one CPU: with UEFI, the unused second one would spin.
+func (w *labWorld) EC2(ctx context.Context, action string, out any, params ...string) error {
+	form := harness.Form(action, versions["ec2"], params...)
+	for name := range form {
+		if form.Get(name) == "" {
+			form.Del(name)
+		}
+	}
+	if action == "RunInstances" {
+		form.Set("UserData", base64.StdEncoding.EncodeToString([]byte(firmwareShell)))
+		form.Set("CpuOptions.CoreCount", "1")
+		form.Set("CpuOptions.ThreadsPerCore", "1")
+	}
+	header := http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}
+	status, answer, err := w.send(ctx, strings.HasPrefix(action, "Describe"), "ec2", http.MethodPost, "/", header, form.Encode())
+	switch {
+	case err != nil:
+		return err
+	case status != http.StatusOK:
+		return fmt.Errorf("%s: %w", action, apierr.FromResponse(status, answer))
+	case action == "DescribeInstances":
+		w.noteAddresses(answer)
+	}
+	if out == nil {
+		return nil
+	}
+	return xml.Unmarshal(answer, out)
+}
+
+// Jobs implements lifetime.API.
+func (w *labWorld) Jobs(ctx context.Context, action string, in map[string]any, out any) error {
+	body, err := json.Marshal(in)
+	if err != nil {
+		return err
+	}
+	header := http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"MicaJobs." + action}}
+	status, answer, err := w.send(ctx, false, "jobs", http.MethodPost, "/", header, string(body))
+	switch {
+	case err != nil:
+		return err
+	case status != http.StatusOK:
+		return fmt.Errorf("%s: %w", action, apierr.FromResponse(status, answer))
+	}
+	return json.Unmarshal(answer, out)
+}
+
+// Admin implements lifetime.API.
+func (w *labWorld) Admin(ctx context.Context, route string, in, out any) error {
+	method, path, _ := strings.Cut(route, " ")
+	body, err := json.Marshal(in)
+	if err != nil {
+		return err
+	}
+	status, answer, err := w.send(ctx, method == http.MethodGet, "", method, path, http.Header{}, string(body))
+	switch {
+	case err != nil:
+		return err
+	case status != http.StatusOK:
+		return fmt.Errorf("%s: %s", route, bytes.TrimSpace(answer))
+	case out == nil:
+		return nil
+	}
+	return json.Unmarshal(answer, out)
+}
+
+// S3 implements lifetime.API.
+func (w *labWorld) S3(ctx context.Context, method, path, body string) (int, string, error) {
+	status, answer, err := w.send(ctx, method == http.MethodGet, "s3", method, strings.TrimSuffix(path, "/"), http.Header{}, body)
+	return status, string(answer), err
+}
+
+// Version implements lifetime.API.
+func (w *labWorld) Version() string { return "" }
+
+// Image implements lifetime.API.
+func (w *labWorld) Image(uefi bool) string { return w.images[uefi] }

@@ -1,0 +1,135 @@
+package labtest
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+var countedBoots = regexp.MustCompile(`MICA-TINY: disk boots=(\d+) `)
+
+// TestPowerCuts: nodes lose power and get it back, and again while they come back. Everything
+// that ran runs, once, with its address and its disk, and nobody asks for that.
+func TestPowerCuts(t *testing.T) {
+	c := shared(t)
+	hosts := []string{"h1", "h2"}
+	all := slices.Concat(c.servers(), hosts)
+	cuts := []struct {
+		name  string
+		nodes []string
+		again []string // cut once more when they are on their way
+		long  bool
+	}{
+		{"one host", []string{"h1"}, nil, true},
+		{"all hosts", hosts, nil, true},
+		{"the whole cluster, and a host again", all, []string{"h1"}, false},
+		{"the whole cluster twice", all, all, true},
+	}
+	for _, cut := range cuts {
+		t.Run(cut.name, func(t *testing.T) {
+			if cut.long {
+				testkit.Long(t, testkit.GroupLab)
+			}
+			must(t, c.begin(t))
+			before := slices.Clone(c.Guests)
+			boots := map[string]int{}
+			for _, g := range before {
+				boots[g.ID] = c.counted(g)
+			}
+			once := c.onceAtMost(t, before)
+			c.cut(t, cut.nodes)
+			if cut.again != nil {
+				testkit.Wait(t, deadline, "a guest to start", func() bool {
+					return slices.ContainsFunc(before, func(g guest) bool { return len(c.processes(t, g.ID)) > 0 })
+				})
+				c.cut(t, cut.again)
+			}
+			c.whole(t)
+			for _, g := range before {
+				if slices.Contains(cut.nodes, g.Host) {
+					c.runsAgain(t, g, boots[g.ID])
+				}
+			}
+			once()
+		})
+	}
+	must(t, c.begin(t))
+}
+
+// cut takes nodes' power away, all of them, and gives it back.
+func (c *cluster) cut(t *testing.T, nodes []string) {
+	t.Helper()
+	for _, off := range []bool{true, false} {
+		var wg sync.WaitGroup
+		for _, n := range nodes {
+			wg.Go(func() {
+				do := c.PowerOn
+				if off {
+					do = c.PowerOff
+				}
+				if err := do(t.Context(), n); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		wg.Wait()
+	}
+}
+
+// counted is how often a guest has counted on its disk that it booted.
+func (c *cluster) counted(g guest) (n int) {
+	for _, m := range countedBoots.FindAllStringSubmatch(c.consoleOf(g), -1) {
+		_, _ = fmt.Sscan(m[1], &n) // the last counts
+	}
+	return n
+}
+
+// runsAgain waits until a guest that ended is there as it was: at its address, with the disk
+// on which it had counted so many boots.
+func (c *cluster) runsAgain(t *testing.T, was guest, boots int) {
+	t.Helper()
+	var now guest
+	testkit.Wait(t, deadline, was.ID+" to run again", func() bool {
+		now = c.settled(t, was.ID)
+		return now.Pid != was.Pid && c.counted(now) > boots
+	})
+	if now.Address != was.Address {
+		t.Errorf("%s had the address %s, and has %s", was.ID, was.Address, now.Address)
+	}
+}
+
+// onceAtMost looks all the time whether two processes are of one instance.
+func (c *cluster) onceAtMost(t *testing.T, guests []guest) (stop func()) {
+	done := make(chan struct{})
+	var wg sync.WaitGroup
+	wg.Go(func() {
+		for {
+			on := map[string][]string{}
+			for _, n := range c.Spec.Nodes() {
+				all, _ := c.Processes(n.Name) // of a node that loses power meanwhile nothing runs
+				for _, p := range all {
+					on[p.Guest] = append(on[p.Guest], n.Name)
+				}
+			}
+			for _, g := range guests {
+				if len(on[g.ID]) > 1 {
+					t.Errorf("%s runs on %v", g.ID, on[g.ID])
+					return
+				}
+			}
+			select {
+			case <-done:
+				return
+			case <-time.After(200 * time.Millisecond):
+			}
+		}
+	})
+	stop = sync.OnceFunc(func() { close(done); wg.Wait() })
+	t.Cleanup(stop)
+	return stop
+}

@@ -1,0 +1,46 @@
+package labtest
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+func TestMigrateByUEFIOnSharedStorage(t *testing.T) {
+	testkit.Long(t, testkit.GroupMigration)
+	shared(t).movesByUEFI(t)
+}
+
+// movesByUEFI moves a guest that has UEFI and a TPM there and back, and boots it again: its
+// firmware's variables and its TPM are where its disk is.
+func (c *cluster) movesByUEFI(t *testing.T) {
+	testkit.NeedProgram(t, "swtpm", "swtpm_setup")
+	ami, err := c.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "uefi", "--root-size", "1", "--boot-mode", "uefi", "--tpm", "v2.0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	byBIOS := c.ami
+	c.ami = strings.TrimSpace(ami)
+	id := c.launch(t, c.group, "")
+	c.ami = byBIOS
+	defer c.terminate(t, id)
+	g := c.settled(t, id)
+	c.moves(t, g)
+	if err := c.stopAndStart(t, id); err != nil {
+		t.Fatal(err)
+	}
+	if again := c.settled(t, id); again.Pid == g.Pid {
+		t.Errorf("it was not booted again: %+v", again)
+	}
+	volume := between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<volumeId>", "</volumeId>")
+	for _, kept := range []string{".vars", ".tpm"} {
+		own, _ := filepath.Glob(filepath.Join(c.Dir, "*", "data", "volumes", volume+kept))
+		common, _ := filepath.Glob(filepath.Join(c.Dir, "shared", "volumes", volume+kept))
+		if len(own)+len(common) != 1 {
+			t.Errorf("%s%s is kept as %q and %q", volume, kept, own, common)
+		}
+	}
+}

@@ -1,0 +1,195 @@
+package lifetime
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/keepalive"
+
+	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/hostagent/storage/simdisk"
+	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/test/simnet"
+	"github.com/micacloud/mica/internal/test/simqemu"
+)
+
+// host is a machine with its own disk, which holds its data directory, its volumes and its repository.
+type host struct {
+	c         *cloud
+	name, id  string
+	addresses int // how often its address has changed
+
+	mu    sync.Mutex
+	qemu  *simqemu.Machine // nil without power
+	taps  *simdisk.Disk
+	boots int
+	stop  func() // ends the agent
+}
+
+func (h *host) dir() string        { return filepath.Join(h.c.dir, h.name) }
+func (h *host) runDir() string     { return filepath.Join(h.c.dir, h.name+"-run") }
+func (h *host) repository() string { return filepath.Join(h.dir(), "snapshots") }
+
+func (h *host) machine() *simqemu.Machine {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.qemu
+}
+
+// Install implements Machines.
+func (c *cloud) Install(name string, sameID bool) {
+	h := c.hosts[name]
+	if !sameID {
+		h.takeNewID()
+	}
+	c.log.note("%s is installed as %s", name, h.id)
+	c.mount(h.dir())
+	h.powerOn()
+}
+
+// Wipe implements Machines.
+func (c *cloud) Wipe(name string) {
+	c.log.note("%s is wiped", name)
+	c.hosts[name].powerOff()
+	c.must(syscall.Unmount(c.hosts[name].dir(), syscall.MNT_DETACH))
+}
+
+// Readdress implements Machines. The daemon restarts the agent when it notices another address.
+func (c *cloud) Readdress(name string) {
+	if h := c.hosts[name]; h != nil {
+		h.stopAgent()
+		h.addresses++
+		h.startAgent()
+		return
+	}
+
+	c.server.stop()
+	for _, h := range c.hosts {
+		h.stopAgent()
+	}
+	c.server.addresses++
+	c.server.start()
+	for _, h := range c.hosts {
+		h.startAgent()
+	}
+}
+
+// Rejoin implements Machines.
+func (c *cloud) Rejoin(name string) {
+	h := c.hosts[name]
+	h.takeNewID()
+	c.must(agent.Follow(h.dir()))
+	h.powerOn()
+}
+
+func (h *host) takeNewID() {
+	h.c.joined++
+	h.id = fmt.Sprintf("host-%017x", h.c.joined)
+}
+
+// HasSetAside implements Machines.
+func (c *cloud) HasSetAside(volume string) bool {
+	found, err := filepath.Glob(filepath.Join(c.dir, "*", "volumes", volume+".qcow2.before-restore-*"))
+	c.must(err)
+	return slices.ContainsFunc(found, func(name string) bool { // one of an earlier restore does not count
+		at, err := time.Parse("20060102T150405Z", name[strings.LastIndex(name, "-")+1:])
+		return err == nil && at.After(c.restored)
+	})
+}
+
+// fill shrinks the disk to what is in use. Deleting a file makes room again.
+func (h *host) fill() (free func()) {
+	resize := func(size string) error { return syscall.Mount("", h.dir(), "", syscall.MS_REMOUNT, size) }
+	for {
+		var fs syscall.Statfs_t
+		h.c.must(syscall.Statfs(h.dir(), &fs))
+		if resize(fmt.Sprint("size=", int64(fs.Blocks-fs.Bfree)*fs.Bsize)) == nil { // it fails if the agent has just written
+			return func() { h.c.must(resize(diskSize)) }
+		}
+	}
+}
+
+func (h *host) powerOn() {
+	m, err := simqemu.New()
+	h.c.must(err)
+	taps, err := simdisk.Open("")
+	h.c.must(err)
+
+	h.mu.Lock()
+	h.qemu, h.taps = m, taps
+	h.boots++
+	h.mu.Unlock()
+	h.c.net.PowerOn(h.name)
+	h.startAgent()
+}
+
+func (h *host) powerOff() {
+	h.mu.Lock()
+	m := h.qemu
+	h.qemu = nil
+	h.mu.Unlock()
+	if m == nil {
+		return
+	}
+	h.c.net.PowerOff(h.name)
+	h.stopAgent()
+	m.PowerOff()
+	h.c.must(os.RemoveAll(h.runDir()))
+}
+
+func (h *host) startAgent() {
+	m, run := h.machine(), fmt.Sprint("boot ", h.boots)
+	images, err := imagestore.Open(h.dir())
+	h.c.must(err)
+	images.UseTools(m.Tools())
+	address := fmt.Sprintf("%s:peers-%d", h.name, h.addresses)
+
+	a, err := agent.New(agent.Config{
+		HostID: h.id, Name: h.name, Zone: zone, Region: region, Arch: "x86_64", VCPUs: 16, MemoryMiB: 32 << 10,
+		HostRun: func() string { return run }, DataDir: h.dir(), RunDir: h.runDir(), Prefix: "l", Log: h.c.log.With("host", h.name),
+		HypervisorName: "simqemu", Hypervisor: m, Accel: "tcg", Disks: m.Disks(), Blocks: m.BlockServer(), VolumesAtOnce: true,
+		Images: images, Repository: h.repository(), Taps: h.taps, FirmwareRoot: h.c.firmware(),
+		Peers: simnet.Peers{Network: h.c.net, Node: h.name, ID: h.id, Address: address}, Migration: address, Dial: h.dial,
+		FetchImage: func(context.Context, string) (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(h.c.imageFile)), nil
+		},
+	})
+	h.c.must(err)
+
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() { defer close(done); a.Run(ctx) }()
+	h.stop = func() {
+		cancel()
+		<-done
+		h.c.must(images.Close())
+	}
+}
+
+// stopAgent ends only the agent. Nobody hears from it any more.
+func (h *host) stopAgent() {
+	if h.stop != nil {
+		h.c.net.Kill(h.name)
+		h.stop()
+		h.stop = nil
+	}
+}
+
+func (h *host) dial(string) (*grpc.ClientConn, error) {
+	return grpc.NewClient("passthrough:///"+h.c.server.address(),
+		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return h.c.net.Dial(ctx, h.name, address) }),
+		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second}))
+}

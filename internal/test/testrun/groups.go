@@ -1,0 +1,141 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/micacloud/mica/internal/test/testkit"
+)
+
+// A group is a set of long tests that need the same programs and images.
+type group struct {
+	name     testkit.Group
+	about    string
+	prepare  []string      // shell commands that install what it needs
+	typical  time.Duration // the estimate for a test that has not passed on this machine
+	overhead time.Duration // of each test, in addition to its recorded time
+	serial   bool          // its batches run one at a time, because they would compile the same packages
+}
+
+// race repeats the tests that need no root with the race detector. Each package counts as one long test.
+const race testkit.Group = "race"
+
+const install = "deploy/install-packages.sh "
+
+var groups = []group{
+	{
+		name: testkit.GroupBackup, about: "clouds that are destroyed and restored, and backups under seeded faults",
+		typical: 2 * time.Minute,
+		prepare: []string{install + "long-storage"},
+	},
+	{
+		name: testkit.GroupClients, about: "Terraform, Ansible, Packer, fog, Libcloud, PowerShell, restic, and the SDKs for Go and JavaScript",
+		typical: 90 * time.Second,
+		prepare: []string{install + "long-clients", "make -s node", "deploy/install-terraform.sh", "deploy/install-powershell.sh"},
+	},
+	{
+		name: testkit.GroupConsole, about: "the web console in a browser",
+		typical: 45 * time.Second,
+		prepare: []string{install + "long-console", "make -s node", "cd controlplane/console && go run ./generate -check"},
+	},
+	{
+		name: testkit.GroupDebian, about: "Debian guests: cloud-init, fast launch, kernel upgrades, IPv6, Run Command, the course",
+		typical: 6 * time.Minute,
+		prepare: []string{install + "long-network", "deploy/cached-guest.sh debian-no-aslr", "deploy/install-session-plugin.sh"},
+	},
+	{
+		name: testkit.GroupGuests, about: "one host: all kill points, libvirtd's failures, image formats, routed networks",
+		typical: time.Minute,
+		prepare: []string{install + "long-network"},
+	},
+	{
+		name: testkit.GroupHardware, about: "ISOs, OVAs, arm64, LANs, CPU models, dedicated cores and rebalancing",
+		typical: time.Minute,
+		prepare: []string{install + "long-hardware"},
+	},
+	{
+		name: testkit.GroupHost, about: "the package on Debian 13 with systemd, AppArmor and KVM, in a virtual machine",
+		typical: 30 * time.Minute,
+	},
+	{
+		name: testkit.GroupLab, about: "a cluster that loses servers, power, disks and its network",
+		typical: time.Minute,
+	},
+	{
+		name: testkit.GroupMigration, about: "live migration under every fault",
+		typical: 2 * time.Minute,
+	},
+	{
+		name: testkit.GroupMutants, about: "bugs injected into the product, which the tests must detect",
+		typical: 3 * time.Minute, serial: true,
+	},
+	{
+		name: testkit.GroupNetwork, about: "IPv6, BGP, encrypted tunnels, VPN clients, ACME, PrivateLink and mirroring",
+		typical: 45 * time.Second,
+		prepare: []string{install + "long-network"},
+	},
+	{
+		name: testkit.GroupPacker, about: "Packer builds an image from a real Debian guest",
+		typical: 10 * time.Minute,
+		prepare: []string{install + "long-packer", "deploy/cached-guest.sh debian-no-aslr"},
+	},
+	{
+		name: race, about: "the tests that need no root, with the race detector",
+		typical: 20 * time.Second, overhead: 5 * time.Second, serial: true,
+		prepare: []string{install + "long-race"},
+	},
+	{
+		name: testkit.GroupScaling, about: "Auto Scaling of real guests under faults, and guests' metrics",
+		typical: 4 * time.Minute,
+	},
+	{
+		name: testkit.GroupStorage, about: "Ceph, volumes that load from snapshots, and volumes and buckets under faults",
+		typical: 2 * time.Minute,
+		prepare: []string{install + "long-storage"},
+	},
+	{
+		name: testkit.GroupUpgrade, about: "upgrades from every released schema, and the largest requests on three servers",
+		typical: 4 * time.Minute,
+	},
+}
+
+// slowTests has the estimates of tests that take much longer than is typical of their group, on two cores without KVM.
+var slowTests = map[string]time.Duration{
+	"TestMutantsOfTheCluster":                9 * time.Minute,
+	"TestCourseWithDebian":                   14 * time.Minute,
+	"TestConsoleJobs":                        2 * time.Minute,
+	"TestConsoleShots":                       4 * time.Minute,
+	"TestFastLaunch":                         11 * time.Minute,
+	"TestFaultsInBackupAndRestore":           6 * time.Minute,
+	"TestInstallFromISOByBIOS":               5 * time.Minute,
+	"TestInstallFromISOByUEFI":               5 * time.Minute,
+	"TestKillItWhileItScales":                13 * time.Minute,
+	"TestKilledAtEveryPoint":                 5 * time.Minute,
+	"TestLaunchesWithFourVolumesCrashNoQEMU": 8 * time.Minute,
+	"TestMigrateByUEFIOnSharedStorage":       5 * time.Minute,
+	"TestMigrateWithItsDisk":                 8 * time.Minute,
+	"TestRestoreOnCeph":                      6 * time.Minute,
+	"TestSDKs":                               3 * time.Minute,
+	"TestSyncInBoundedMemory":                8 * time.Minute,
+	"TestTerraform":                          7 * time.Minute,
+	"TestTerraformRequestsCertificate":       3 * time.Minute,
+	"TestVolumesInCeph":                      6 * time.Minute,
+	"TestVolumesLast":                        4 * time.Minute,
+}
+
+// groupNamed returns a group, or the zero value.
+func groupNamed(name testkit.Group) group {
+	if i := slices.IndexFunc(groups, func(g group) bool { return g.name == name }); i >= 0 {
+		return groups[i]
+	}
+	return group{}
+}
+
+func listGroups(w io.Writer, tests catalog, rec record) {
+	for _, g := range groups {
+		members := tests.where(func(t longTest) bool { return t.group == g.name })
+		fmt.Fprintf(w, "  %-10s %3d tests %3.0f min  %s\n", g.name, len(members), rec.estimate(members...).Minutes(), g.about)
+	}
+}

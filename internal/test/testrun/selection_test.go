@@ -1,0 +1,73 @@
+package main
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func repository(t *testing.T) ([]goPackage, catalog) {
+	t.Helper()
+	packages := packagesOf(t, "./...")
+	tests, err := findLongTests("../../..", packages)
+	must(t, err)
+	return packages, tests
+}
+
+func TestEveryPackageSelectsALongTest(t *testing.T) {
+	packages, tests := repository(t)
+	rules := parseRules(selectionText)
+	for _, p := range packages {
+		excused := slices.ContainsFunc(rules, func(r rule) bool { return r.covers(p.path()) && r.reason != "" })
+		if n := len(tests.affectedBy([]string{p.path() + "/x.go"}, rules)); (n == 0) != excused {
+			t.Errorf("%s selects %d long tests; selection.txt must either name some or say why it needs none", p.path(), n)
+		}
+	}
+}
+
+func TestListsMatchTheRepository(t *testing.T) {
+	_, tests := repository(t)
+	selectors := slices.AppendSeq(slices.Clone(everyRun), maps.Keys(slowTests))
+	for _, g := range groups {
+		selectors = append(selectors, string(g.name))
+	}
+	for _, r := range parseRules(selectionText) {
+		selectors = append(selectors, r.selectors...)
+		if _, err := os.Stat(filepath.Join("../../..", r.path)); err != nil {
+			t.Errorf("selection.txt: %v", err)
+		}
+	}
+	if _, err := tests.selected(selectors); err != nil {
+		t.Error(err)
+	}
+
+	for _, test := range tests {
+		if groupNamed(test.group).name == "" {
+			t.Errorf("%s is in the group %s, which groups.go lacks", test.key(), test.group)
+		}
+	}
+}
+
+func TestWhatAChangeSelects(t *testing.T) {
+	tests := catalog{
+		{testID{"z", "TestA"}, "lab", "z/a_test.go"},
+		{testID{"z", "TestB"}, "host", "z/b_test.go"},
+		{testID{"x/y", ""}, race, ""},
+	}
+	rules := parseRules("# x host\nx lab\nx/y *B\nw none: a reason")
+	for file, want := range map[string]string{
+		"x/y/f.go": "TestA TestB", "x/yy/f.go": "TestA", "x/y/DESIGN.md": "", "x/y/f_test.go": "", "w/f.go": "",
+		"z/b_test.go": "TestB", "z/helper_test.go": "TestA TestB", "z/testdata/f.tf": "TestA TestB",
+	} {
+		if got := names(tests.affectedBy([]string{file}, rules)); got != want {
+			t.Errorf("%s selects %q, want %q", file, got, want)
+		}
+		raced := strings.HasPrefix(file, "x/y/f")
+		if got := tests.required([]string{file}); (len(got) == 1) != raced {
+			t.Errorf("%s requires %v", file, got)
+		}
+	}
+}
