@@ -130,11 +130,10 @@ update-models: ## update AWS's API models from a botocore release: BOTOCORE=1.43
 	$(MAKE) docs
 
 update-keys: ## update the condition keys of all actions, and the actions of AWS's managed policies (needs npm)
-	cd controlplane/services/kit/authref && $(GO) run ./generate -actions ../../../api/wire/gen/actions.txt -out keys.txt \
-		-policies ../../iam/testdata/aws_managed.tsv
+	cd controlplane/services/kit/authref && $(GO) run ./generate -out keys.txt -policies ../../iam/testdata/aws_managed.tsv
 
 docs: generate ## regenerate the generated documentation
-	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestReferencePages' ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
+	MICA_UPDATE=1 $(GO) test -count=1 -run 'TestRulesPage|TestCoveragePage|TestQuotasPage|TestReferencePages' ./internal/test/archtest ./controlplane/services/conformance ./cmd/mica
 
 dist: build ## build the binary and a Debian package in dist/; DIST_ARCH=arm64 or amd64 cross-compiles
 ifeq ($(DIST_ARCH),)

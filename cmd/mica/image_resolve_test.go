@@ -94,7 +94,7 @@ func TestResolveImage(t *testing.T) {
 	}
 	for _, name := range []string{"demo-2", "demo/2"} {
 		got, err := resolveImage(cmd, client, name, "")
-		if err != nil || got.Tags.get(model.TagLoginUser) != "demo" || store.Snapshots.Count(cloud.DB.Stale(), "owner", store.Key(me, servicetest.Region)) != 1 {
+		if err != nil || got.Tags.get(model.TagLoginUser) != "demo" || store.SnapshotsByOwner.Count(cloud.DB.Stale(), store.Key(me, servicetest.Region)) != 1 {
 			t.Errorf("a missing image should be imported once: %+v, %v", got, err)
 		}
 	}

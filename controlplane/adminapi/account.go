@@ -149,7 +149,7 @@ func (a *API) accounts(r *http.Request) (any, error) {
 	out := []AccountView{}
 	for row := range store.Accounts.List(v) {
 		view := AccountView{ID: row.ID, Name: row.Name, Created: row.Created, AccessKeys: []string{}, AccountStatus: accountStatus(v, row)}
-		for k := range store.AccessKeys.By(v, "account", row.ID) {
+		for k := range store.AccessKeysByAccount.All(v, row.ID) {
 			if !k.Over(time.Now()) {
 				view.AccessKeys = append(view.AccessKeys, k.ID)
 			}

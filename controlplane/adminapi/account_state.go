@@ -79,7 +79,7 @@ func (a *API) changeAccount(action string, change accountChanger) http.HandlerFu
 			if err != nil {
 				return err
 			}
-			running := func() int { return store.Instances.Count(tx, "running", store.Key(account.ID, "")) }
+			running := func() int { return store.InstancesByRunning.Count(tx, store.Key(account.ID, "")) }
 			before := running()
 			if err := change(tx, account.ID, in.Reason); err != nil {
 				return err

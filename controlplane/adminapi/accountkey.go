@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -39,7 +40,7 @@ func (a *API) replaceKey(r *http.Request) (any, error) {
 			return err
 		}
 		out = NewKey{Account: account.ID, Ended: []string{}}
-		for k := range store.AccessKeys.By(tx, "account", account.ID) {
+		for k := range store.AccessKeysByAccount.All(tx, account.ID) {
 			switch {
 			case k.Over(tx.Now()):
 			case k.User != "root":
@@ -66,7 +67,7 @@ func (a *API) replaceKey(r *http.Request) (any, error) {
 // endKey ends a key, now or after a while. The row stays: a server's configuration may name the key,
 // and would bring it back.
 func (a *API) endKey(tx *store.Tx, k *model.AccessKey, keep time.Duration) error {
-	if !tx.Knows(2) { // older servers take every key that has a row for a good one
+	if !tx.Knows(schema.KeyStates) { // older servers take every key that has a row for a good one
 		if keep > 0 || k.Account == a.Access.Account {
 			return store.ErrUpgrading
 		}
@@ -131,7 +132,7 @@ func (a *API) access(r *http.Request) (any, error) {
 		return out, nil
 	}
 	var best *model.AccessKey
-	for k := range store.AccessKeys.By(v, "account", out.Account) {
+	for k := range store.AccessKeysByAccount.All(v, out.Account) {
 		if k.User != "root" || !k.Good(now) {
 			continue
 		}

@@ -406,7 +406,7 @@ func (a *API) explain(r *http.Request) (any, error) {
 		for _, g := range n.Groups {
 			if row := store.SecurityGroups.Get(v, g); row != nil {
 				view := GroupView{SecurityGroup: *row}
-				for rule := range store.SecurityRules.By(v, "group", g) {
+				for rule := range store.SecurityRulesByGroup.All(v, g) {
 					view.Rules = append(view.Rules, rule)
 				}
 				out.Groups = append(out.Groups, view)

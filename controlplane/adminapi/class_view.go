@@ -71,7 +71,7 @@ func classView(r store.Reader, c *model.Class) ClassView {
 		Budget: c.Budget, BudgetPeriod: BudgetTerm, Currency: price.Current(r).Currency,
 		MaxRunTime: runlimit.FormatDuration(c.MaxRunTime), IdleStop: runlimit.FormatDuration(c.IdleStop),
 	}
-	for range store.ClassMembers.By(r, "class", c.Name) {
+	for range store.ClassMembersByClass.All(r, c.Name) {
 		view.Size++
 	}
 	if c.BudgetUnit == model.BudgetMonthly {
@@ -103,7 +103,7 @@ func (a *API) showClass(r *http.Request) (any, error) {
 		return nil, err
 	}
 	out := ClassDetails{classView(v, c), []StudentView{}}
-	for m := range store.ClassMembers.By(v, "class", c.Name) {
+	for m := range store.ClassMembersByClass.All(v, c.Name) {
 		if account := store.Accounts.Get(v, m.Account); account != nil {
 			out.Students = append(out.Students, studentView(v, m, account, time.Now()))
 		}
@@ -119,7 +119,7 @@ func (a *API) classContents(r *http.Request) (any, error) {
 		return nil, err
 	}
 	out, counts := accounts.Contents{Resources: []accounts.Count{}, Losses: []accounts.Loss{}}, map[string]int{}
-	for m := range store.ClassMembers.By(v, "class", c.Name) {
+	for m := range store.ClassMembersByClass.All(v, c.Name) {
 		contents := accounts.Inventory(v, m.Account)
 		counts["Accounts"]++
 		for _, n := range contents.Resources {
@@ -143,7 +143,7 @@ func studentView(r store.Reader, m *model.ClassMember, a *model.Account, now tim
 	if b := budget.Of(r, a.ID); b != nil {
 		view.Budget = new(budgetView(r, b, now))
 	}
-	for i := range store.Instances.By(r, "account", a.ID) {
+	for i := range store.InstancesByAccount.All(r, a.ID) {
 		if state := lifecycle.State(r, i); state != model.StateTerminated {
 			view.Instances++
 			if state != model.StateStopped {
@@ -151,7 +151,7 @@ func studentView(r store.Reader, m *model.ClassMember, a *model.Account, now tim
 			}
 		}
 	}
-	for volume := range store.Volumes.By(r, "account", a.ID) {
+	for volume := range store.VolumesByAccount.All(r, a.ID) {
 		if volume.State != model.VolumeDeleting {
 			view.VolumeGiB += volume.SizeGiB
 		}

@@ -34,7 +34,7 @@ func (a *API) courseProgress(r *http.Request) (any, error) {
 	out := []CourseProgress{}
 	for account := range store.Accounts.List(v) {
 		member := ptr.Val(store.ClassMembers.Get(v, account.ID))
-		if class != "" && member.Class == class || class == "" && store.CourseSteps.Has(v, "account", account.ID) {
+		if class != "" && member.Class == class || class == "" && store.CourseStepsByAccount.Has(v, account.ID) {
 			out = append(out, CourseProgress{account.ID, account.Name, member.Student.Name, course.Summarize(v, account.ID)})
 		}
 	}

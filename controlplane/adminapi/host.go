@@ -128,7 +128,7 @@ func findHost(r store.Reader, name string) (*model.Host, error) {
 	if h := store.Hosts.Get(r, name); h != nil {
 		return h, nil
 	}
-	if h := store.Hosts.First(r, "name", name); h != nil {
+	if h := store.HostsByName.First(r, name); h != nil {
 		return h, nil
 	}
 	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidHostID.NotFound", "no host has the ID or name %q", name)
@@ -144,17 +144,17 @@ func (a *API) host(r *http.Request) (any, error) {
 		return nil, err
 	}
 	out := HostDetail{HostView: hostView(v, h), Instances: []InstanceView{}, Reservations: map[string]int{}}
-	for b := range store.Boots.By(v, "host", h.ID) {
+	for b := range store.BootsByHost.All(v, h.ID) {
 		if i := store.Instances.Get(v, b.Instance); i != nil && b.Phase < model.PhaseEnded {
 			out.Instances = append(out.Instances, a.view(v, i))
 		}
 	}
 	slices.SortFunc(out.Instances, func(x, y InstanceView) int { return strings.Compare(x.ID, y.ID) })
 	out.Only = copies.Without(v, copies.Machine{Host: h.ID})
-	for range store.Volumes.By(v, "host", h.ID) {
+	for range store.VolumesByHost.All(v, h.ID) {
 		out.Volumes++
 	}
-	for c := range store.CapacityReservations.By(v, "slot", h.ID) {
+	for c := range store.CapacityReservationsBySlot.All(v, h.ID) {
 		out.Reservations[c.ID] = c.Slots[h.ID]
 	}
 	return out, nil

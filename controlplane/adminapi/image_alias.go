@@ -160,7 +160,7 @@ func (a *API) aliasTarget(r store.Reader, image string) string {
 
 // coveredImages returns the operator's available images to which an alias applies.
 func (a *API) coveredImages(r store.Reader, alias *model.ImageAlias) (out []*model.Image) {
-	for i := range store.Images.By(r, "account", a.Access.Account) {
+	for i := range store.ImagesByAccount.All(r, a.Access.Account) {
 		if i.State == lifecycle.ImageAvailable && publisher.Covers(alias, i.Name) {
 			out = append(out, i)
 		}
@@ -179,7 +179,7 @@ func (a *API) addToAllRegions(tx *store.Tx, images []*model.Image) error {
 		}
 		done[i.Arch] = true
 		for _, region := range a.Quotas.Regions {
-			sameName := slices.Collect(store.Images.By(tx, "name", store.Key(i.Account, region, i.Name)))
+			sameName := slices.Collect(store.ImagesByName.All(tx, store.Key(i.Account, region, i.Name)))
 			if slices.ContainsFunc(sameName, func(other *model.Image) bool { return other.State != lifecycle.ImageDeregistered }) {
 				continue
 			}
@@ -221,7 +221,7 @@ func (a *API) imageAliases(r *http.Request) (any, error) {
 	for alias := range store.ImageAliases.List(v) {
 		out = append(out, a.aliasRows(v, alias)...)
 	}
-	for i := range store.Images.By(v, "account", a.Access.Account) {
+	for i := range store.ImagesByAccount.All(v, a.Access.Account) {
 		if e, ok := publisher.ByName(i.Name); ok && i.State == lifecycle.ImageAvailable {
 			out = append(out, a.publishedImage(v, i, "", e))
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -106,7 +107,7 @@ func lanView(r store.Reader, l *model.LAN) LANView {
 		}
 		out.Accounts = append(out.Accounts, account)
 	}
-	for h := range store.Hosts.Prefix(r, "zone", store.Key(l.Region, "")) {
+	for h := range store.HostsByZone.Prefix(r, store.Key(l.Region, "")) {
 		if device, listed := l.HostDevices[h.ID]; listed {
 			out.HostDevices[h.Name] = cmp.Or(device, NoDevice)
 		}
@@ -136,7 +137,7 @@ func instancesOnLAN(r store.Reader, lan string) []string {
 		if s.LAN.ID != lan {
 			continue
 		}
-		for n := range store.Interfaces.By(r, "subnet", s.ID) {
+		for n := range store.InterfacesBySubnet.All(r, s.ID) {
 			if n.LAN == lan {
 				out = append(out, n.Instance)
 			}
@@ -163,10 +164,10 @@ func (a *API) addLAN(r *http.Request, in NewLAN) (out any, err error) {
 		in.Grant = []string{a.Access.Account}
 	}
 	err = a.DB.Update(r.Context(), store.Meta{Action: "CreateLAN", Actor: "operator"}, func(tx *store.Tx) error {
-		if !tx.Knows(10) {
+		if !tx.Knows(schema.LANs) {
 			return store.ErrUpgrading
 		}
-		if store.LANs.Has(tx, "name", in.Name) {
+		if store.LANsByName.Has(tx, in.Name) {
 			return invalidLAN("the LAN %s exists already; change it with `mica lan set`", in.Name)
 		}
 		l := &model.LAN{ID: ids.New(ids.LAN), Owned: model.Owned{Account: a.Access.Account, Region: region}, Name: in.Name, Created: tx.Now()}
@@ -272,7 +273,7 @@ func (a *API) removeLAN(r *http.Request) (any, error) {
 }
 
 func findLAN(r store.Reader, name string) (*model.LAN, error) {
-	if l := cmp.Or(store.LANs.First(r, "name", name), store.LANs.Get(r, name)); l != nil {
+	if l := cmp.Or(store.LANsByName.First(r, name), store.LANs.Get(r, name)); l != nil {
 		return l, nil
 	}
 	return nil, apierr.WithStatus(http.StatusNotFound, "NotFound", "no LAN is named %q; `mica lan ls` lists the LANs", apierr.Clip(name))

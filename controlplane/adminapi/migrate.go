@@ -48,7 +48,7 @@ func (a *API) migrate(r *http.Request) (any, error) {
 
 func (a *API) moveStopped(tx *store.Tx, i *model.Instance, to string) (out Migration, err error) {
 	out.Instance = i.ID
-	for v := range store.Volumes.By(tx, "instance", i.ID) {
+	for v := range store.VolumesByInstance.All(tx, i.ID) {
 		if out.Volumes = append(out.Volumes, v.ID); v.ID == i.RootVolume {
 			out.From = v.Host
 		}
@@ -71,7 +71,7 @@ func (a *API) boots(r *http.Request) (any, error) {
 }
 
 func bootsOf(r store.Reader, instance string) []*model.Boot {
-	out := slices.Collect(store.Boots.By(r, "instance", instance))
+	out := slices.Collect(store.BootsByInstance.All(r, instance))
 	slices.SortFunc(out, func(x, y *model.Boot) int { return int(x.Epoch - y.Epoch) })
 	return out
 }

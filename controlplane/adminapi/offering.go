@@ -123,7 +123,7 @@ func (a *API) offeringOf(r store.Reader, in NewOffering) (*model.Offering, error
 		return invalid("invalid family %q: expected the part of an instance type before the dot, such as t3", in.Family)
 	}
 	at := slices.IndexFunc(a.Quotas.Regions, func(region string) bool {
-		return cmp.Or(in.Region, region) == region && (in.Zone == "" || store.Hosts.Has(r, "zone", store.Key(region, in.Zone)))
+		return cmp.Or(in.Region, region) == region && (in.Zone == "" || store.HostsByZone.Has(r, store.Key(region, in.Zone)))
 	})
 	switch {
 	case at < 0 && in.Zone != "":

@@ -54,7 +54,7 @@ func outsideAddresses(r store.Reader, i *model.Instance) (out []OutsideAddress) 
 // hasIPv6Gateway reports whether an interface's subnet has an IPv6 route to an internet gateway or an egress-only gateway.
 func hasIPv6Gateway(r store.Reader, n *model.Interface) bool {
 	var t *model.RouteTable
-	for table := range store.RouteTables.By(r, "vpc", n.VPC) {
+	for table := range store.RouteTablesByVPC.All(r, n.VPC) {
 		if table.Subnets[n.Subnet] != "" || table.Main && t == nil {
 			t = table
 		}
@@ -75,7 +75,7 @@ func gatewayOf(r store.Reader, id string) (string, error) {
 	} else {
 		return "", apierr.New("InvalidParameterValue", "if FROM is an IP address, TO must be an instance or a network interface")
 	}
-	for g := range store.InternetGateways.By(r, "vpc", vpc) {
+	for g := range store.InternetGatewaysByVPC.All(r, vpc) {
 		return g.ID, nil
 	}
 	return "", apierr.New("InvalidParameterValue", "no outside address can reach %s, because %s has no internet gateway", id, vpc)
@@ -201,7 +201,7 @@ func (w *outsideWalk) owner(a netip.Addr) (*model.Interface, netip.Addr) {
 	if n := store.InterfaceWithIPv6(w.r, a); n != nil {
 		return n, a
 	}
-	n := store.Interfaces.First(w.r, "ipv6_lan_id", strconv.FormatUint(binary.BigEndian.Uint64(a.AsSlice()[8:]), 16))
+	n := store.InterfacesByIPv6LANID.First(w.r, strconv.FormatUint(binary.BigEndian.Uint64(a.AsSlice()[8:]), 16))
 	if n == nil {
 		return nil, a
 	}

@@ -87,10 +87,10 @@ func (a *API) walk(r *http.Request) (store.View, *Path, error) {
 
 // hostOf is the host that an interface is on now, empty if on none.
 func hostOf(v store.Reader, i *model.Interface) string {
-	for g := range store.NATGateways.By(v, "interface", i.ID) {
+	for g := range store.NATGatewaysByInterface.All(v, i.ID) {
 		return g.Host
 	}
-	for n := range store.ClientVPNNodes.By(v, "interface", i.ID) {
+	for n := range store.ClientVPNNodesByInterface.All(v, i.ID) {
 		return n.Host
 	}
 	if instance := store.Instances.Get(v, i.Instance); i.Instance != "" && instance != nil {
@@ -168,7 +168,7 @@ func (p *Path) addTunnelsAndMirrors(r store.Reader) {
 	hosts := map[string]bool{}
 	for _, id := range slices.Sorted(maps.Keys(p.Hosts)) {
 		hosts[p.Hosts[id]] = true
-		p.Mirrors = slices.AppendSeq(p.Mirrors, store.MirrorSessions.By(r, "interface", id))
+		p.Mirrors = slices.AppendSeq(p.Mirrors, store.MirrorSessionsByInterface.All(r, id))
 	}
 	if delete(hosts, ""); len(hosts) > 1 {
 		p.Encryption = encryptionState(tunnels.Settings(r))

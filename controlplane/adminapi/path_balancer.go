@@ -47,8 +47,8 @@ func balanced(r store.Reader, path model.Reachability) *Balanced {
 	if client != nil && !slices.Contains(client.PrivateIPs(), last.Header.Source) {
 		client = nil // its address was translated
 	}
-	node := store.BalancerNodes.First(r, "interface", last.ID)
-	if n := store.EndpointNodes.First(r, "interface", last.ID); n != nil && n.ServiceBalancer != "" {
+	node := store.BalancerNodesByInterface.First(r, last.ID)
+	if n := store.EndpointNodesByInterface.First(r, last.ID); n != nil && n.ServiceBalancer != "" {
 		e := store.VPCEndpoints.Get(r, n.Endpoint)
 		out.Endpoint, out.Service, out.Balancer, client = e.ID, e.Service, n.ServiceBalancer, nil
 		if node = lifecycle.ServiceNode(r, n); e.Acceptance != model.AcceptanceAccepted {
@@ -79,7 +79,7 @@ func (p *Balanced) traceTargets(r store.Reader, b *model.LoadBalancer, node, cli
 		p.Blocked = fmt.Sprintf("the load balancer has no %s listener on port %d", h.Protocol, h.ToPort)
 		return
 	}
-	for t := range store.Targets.By(r, "group", g.ID) {
+	for t := range store.TargetsByGroup.All(r, g.ID) {
 		address, _ := balancing.AddressOf(r, g, t)
 		to, err := netip.ParseAddr(address)
 		if err != nil || !t.Drains.IsZero() || len(p.Targets) == maxTargetPaths {
@@ -115,7 +115,7 @@ func (p *Balanced) traceTargets(r store.Reader, b *model.LoadBalancer, node, cli
 
 // listenerGroup returns the target group of the listener that takes a packet, or nil.
 func listenerGroup(r store.Reader, b *model.LoadBalancer, h model.Header) *model.TargetGroup {
-	for l := range store.Listeners.By(r, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(r, b.ID) {
 		transports := strings.Split(strings.Replace(l.Protocol, "TLS", "TCP", 1), "_")
 		if groups := model.GroupsOf(l.Actions); l.Port == h.ToPort && slices.Contains(transports, strings.ToUpper(h.Protocol)) && len(groups) > 0 {
 			return store.TargetGroups.Get(r, groups[0])

@@ -99,15 +99,15 @@ func destination(v store.Reader, p *Path, from *model.Interface) *model.Interfac
 		return nil
 	}
 	address := p.Query.Header.Destination
-	if i := store.Interfaces.First(v, "public", address.String()); i != nil {
+	if i := store.InterfacesByPublic.First(v, address.String()); i != nil {
 		return i
 	}
 	near := []string{from.VPC}
-	for peering := range store.Peerings.By(v, "vpc", from.VPC) {
+	for peering := range store.PeeringsByVPC.All(v, from.VPC) {
 		near = append(near, peering.Other(from.VPC).VPC)
 	}
 	for _, vpc := range near {
-		for s := range store.Subnets.By(v, "vpc", vpc) {
+		for s := range store.SubnetsByVPC.All(v, vpc) {
 			if i := reach.InterfaceAt(v, s, address); i != nil {
 				return i
 			}

@@ -121,7 +121,7 @@ func (a *API) probe(ctx context.Context, host string, p *agentpb.Probe, s *stati
 	case ended != nil:
 		far.Unasked = ended.Error()
 	default:
-		far.tell(saw)
+		far.record(saw)
 	}
 	return did, far, nil
 }
@@ -137,7 +137,7 @@ func within(ctx context.Context, d time.Duration, ask func(context.Context) erro
 	return err
 }
 
-func (f *Far) tell(saw *agentpb.WatchResult) {
+func (f *Far) record(saw *agentpb.WatchResult) {
 	f.Arrived, f.Passed, f.Delivered, f.Translated, f.Left = saw.Arrived, saw.Passed, saw.Delivered, saw.Translated, saw.Left
 	for _, s := range saw.Seen {
 		f.Seen = append(f.Seen, Sighting{s.Link, s.Source, s.Destination, s.Out})

@@ -123,7 +123,7 @@ func TestStations(t *testing.T) {
 		return errors.Join(
 			store.Interfaces.Put(tx, &pub),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat", VPC: "vpc-1", Subnet: "subnet-1", Kind: "nat_gateway", PrivateIP: netip.MustParseAddr("10.0.0.9")}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-1", VPC: "vpc-1", Interface: "eni-nat", Host: "h3", State: model.NATAvailable}))
+			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", VPC: "vpc-1", Interface: "eni-nat", Host: "h3", State: model.NATAvailable}))
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -52,7 +52,7 @@ func (a *API) strays(r *http.Request) (any, error) {
 }
 
 func findStray(r store.Reader, instance string) (*model.Stray, error) {
-	for s := range store.Strays.By(r, "instance", instance) {
+	for s := range store.StraysByInstance.All(r, instance) {
 		return s, nil
 	}
 	return nil, apierr.WithStatus(http.StatusNotFound, "InvalidInstanceID.NotFound", "%q is not among the unknown guests; `mica host list` shows them", instance)

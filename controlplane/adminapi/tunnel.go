@@ -45,7 +45,7 @@ func (a *API) sessionChannel(w http.ResponseWriter, r *http.Request) {
 }
 
 // tunnelTo returns the endpoint by which a tunnel goes, and where to.
-func tunnelTo(v store.View, from, to string) (*model.NATGateway, netip.AddrPort, error) {
+func tunnelTo(v store.View, from, to string) (*model.NetworkNode, netip.AddrPort, error) {
 	var none netip.AddrPort
 	if !ids.Valid(ids.ConnectEndpoint, from) {
 		i, err := find(v, from)
@@ -56,9 +56,9 @@ func tunnelTo(v store.View, from, to string) (*model.NATGateway, netip.AddrPort,
 			return nil, none, apierr.New("Unsupported", "%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; "+
 				"connect to its IPv6 address", i.ID)
 		}
-		for e := range store.ConnectEndpoints.By(v, "vpc", i.VPCID) {
+		for e := range store.ConnectEndpointsByVPC.All(v, i.VPCID) {
 			if e.State == model.NATAvailable {
-				for n := range store.Interfaces.By(v, "instance", i.ID) {
+				for n := range store.InterfacesByInstance.All(v, i.ID) {
 					if n.DeviceIndex == 0 {
 						at, err := netip.ParseAddrPort(fmt.Sprintf("%s:%s", n.PrivateIP, to))
 						if err != nil {
@@ -77,10 +77,10 @@ func tunnelTo(v store.View, from, to string) (*model.NATGateway, netip.AddrPort,
 		return nil, none, apierr.New("InvalidParameterValue", "invalid destination %q: expected ADDRESS:PORT", to)
 	}
 	e := store.ConnectEndpoints.Get(v, from)
-	if e == nil || e.State != model.NATAvailable || lifecycle.BoxOf(v, e.Interface) == nil {
+	if e == nil || e.State != model.NATAvailable || lifecycle.NodeOf(v, e.Interface) == nil {
 		return nil, none, apierr.New("InvalidInstanceConnectEndpointId.NotFound", "instance connect endpoint %s does not exist or is not available", from)
 	}
-	for n := range store.Interfaces.By(v, "vpc", e.VPC) {
+	for n := range store.InterfacesByVPC.All(v, e.VPC) {
 		for _, ip := range n.PrivateIPs() {
 			if ip == at.Addr() && n.ID != e.Interface {
 				return e, at, nil

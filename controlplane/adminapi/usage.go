@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi/safecsv"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
@@ -86,8 +87,8 @@ func (a *API) usageReport(r *http.Request) (*UsageReport, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !v.Knows(ledger.Schema) {
-		return nil, apierr.New("Unsupported", "usage is not recorded until the cluster's upgrade is finished")
+	if !v.Knows(schema.Usage) {
+		return nil, store.ErrUpgrading
 	}
 	query, scope := r.URL.Query(), report.Scope{State: v, Now: time.Now()}
 	period, periodErr := usagePeriod(query.Get("from"), query.Get("to"), scope.Now)

@@ -45,7 +45,7 @@ func statusChecks(r store.Reader, set metric.Gauge) {
 		if h.Hypervisor == "sim" {
 			continue
 		}
-		for b := range store.Boots.By(r, "host", h.ID) {
+		for b := range store.BootsByHost.All(r, h.ID) {
 			i := store.Instances.Get(r, b.Instance)
 			if i == nil || b.Phase != model.PhaseRunning || lifecycle.State(r, i) != model.StateRunning {
 				continue

@@ -103,7 +103,7 @@ func TestBackupsExpire(t *testing.T) {
 		first := c.on(Settings{Keep: 2})
 		gone := c.snapshotIn(first, deleted).ID
 		c.change(func(tx *store.Tx) error {
-			image := store.Images.First(tx, "digest", digest)
+			image := store.ImagesByDigest.First(tx, digest)
 			return errors.Join(lifecycle.DeleteVolume(tx, store.Volumes.Get(tx, deleted)), store.Images.Delete(tx, image.ID))
 		})
 		c.backUp()

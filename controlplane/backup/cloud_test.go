@@ -216,12 +216,12 @@ func (c *cloud) work() {
 		if !h.Up {
 			continue
 		}
-		for s := range store.Snapshots.By(v, "busy", h.ID) {
+		for s := range store.SnapshotsByBusy.All(v, h.ID) {
 			if report, ok := c.workOnSnapshot(v, h.ID, s); ok {
 				c.change(func(tx *store.Tx) error { return lifecycle.ReportSnapshot(tx, h.ID, report) })
 			}
 		}
-		for x := range store.Volumes.By(v, "host", h.ID) {
+		for x := range store.VolumesByHost.All(v, h.ID) {
 			report := lifecycle.VolumeReport{ID: x.ID, State: lifecycle.VolumeCreated}
 			if x.Host != h.ID || x.State == model.VolumeDeleting {
 				delete(c.disks, x.ID)
@@ -240,7 +240,7 @@ func (c *cloud) workOnSnapshot(v store.View, host string, s *model.Snapshot) (li
 	ctx, maker := c.t.Context(), &snapshot.Maker{Place: c.places[host]}
 	if s.State == model.SnapshotDeleted {
 		line := &agentpb.Line{Deleted: []string{s.ID}}
-		for o := range store.Snapshots.By(v, "line", s.Line) {
+		for o := range store.SnapshotsByLine.All(v, s.Line) {
 			if o.State == model.SnapshotCompleted || o.State == model.SnapshotDeleted && lifecycle.Followed(v, o) {
 				line.Heirs = append(line.Heirs, o.ID)
 			}

@@ -63,7 +63,7 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 		if proto.Equal(last.what, use) && (last.err == nil && h.Repository == p.Repository || time.Since(last.at) < pause) {
 			continue
 		}
-		used, refused := s.tell(ctx, h, use)
+		used, refused := s.sendRepository(ctx, h, use)
 		if errors.Is(refused, dispatch.ErrNoHost) { // it has yet to connect to a new leader, or will soon count as down
 			continue
 		}
@@ -84,8 +84,8 @@ func (s *Service) tellAll(ctx context.Context, pause time.Duration) error {
 	return nil
 }
 
-// tell sends the command. A host may copy its snapshots for hours before it answers, and a backup waits for that.
-func (s *Service) tell(ctx context.Context, h *model.Host, use *agentpb.UseRepository) (*agentpb.RepositoryUsed, error) {
+// sendRepository sends the command. A host may copy its snapshots for hours before it answers, and a backup waits for that.
+func (s *Service) sendRepository(ctx context.Context, h *model.Host, use *agentpb.UseRepository) (*agentpb.RepositoryUsed, error) {
 	if h.Repository == use.Id {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, time.Minute)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/services/dlm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -26,7 +27,7 @@ func (s *Service) upgrade(ctx context.Context) error {
 	switch {
 	case old == nil:
 		return nil
-	case !v.Knows(schema):
+	case !v.Knows(schema.Backups):
 		return s.saveLegacy(ctx, v, old)
 	case len(capable(v, "")) == 0: // the hosts tell which repository is at the place
 		return nil
@@ -36,7 +37,7 @@ func (s *Service) upgrade(ctx context.Context) error {
 
 // migrate turns the old policy, if there is one, into the plan.
 func migrate(tx *store.Tx, operator model.Owned) error {
-	if !tx.Knows(schema) {
+	if !tx.Knows(schema.Backups) {
 		return store.ErrUpgrading
 	}
 	old := store.LifecyclePolicies.Get(tx, legacyPolicy)
@@ -146,7 +147,7 @@ func legacyUnsaved(v store.View, old *model.LifecyclePolicy) bool {
 
 // whyNoPlan explains the absence of a plan.
 func (s *Service) whyNoPlan(v store.View) error {
-	if !v.Knows(schema) {
+	if !v.Knows(schema.Backups) {
 		return store.ErrUpgrading
 	}
 	return errNoPlan

@@ -89,7 +89,7 @@ func (s *Service) copyInstance(ctx context.Context, tx *store.Tx, src *source, o
 		return fmt.Errorf("a copy of %s cannot be launched: %w", old.ID, err)
 	}
 	out.Instance = *made.(*gen.Reservation).Instances[0].InstanceId
-	for _, v := range slices.Collect(store.Volumes.By(tx, "instance", out.Instance)) {
+	for _, v := range slices.Collect(store.VolumesByInstance.All(tx, out.Instance)) {
 		n := slices.IndexFunc(src.snapshots, func(x *model.Snapshot) bool { return x.ID == v.SnapshotID })
 		if n < 0 {
 			continue

@@ -204,7 +204,7 @@ func (x *planner) checkOtherSnapshots(ctx context.Context) error {
 
 // mustBeReadable reports whether a snapshot is completed, or is deleted while a volume still needs it.
 func mustBeReadable(r store.Reader, s *model.Snapshot) bool {
-	return s.State == model.SnapshotCompleted || s.State == model.SnapshotDeleted && store.Volumes.First(r, "loading", s.ID) != nil
+	return s.State == model.SnapshotCompleted || s.State == model.SnapshotDeleted && store.VolumesByLoading.First(r, s.ID) != nil
 }
 
 // onAKeptHost reports whether a snapshot is in a host's own repository, and survives there.
@@ -243,7 +243,7 @@ func (x *planner) listInstances() {
 			continue
 		}
 		out := RestoredInstance{ID: i.ID, Zone: i.Zone}
-		for v := range store.Volumes.By(x.v, "instance", i.ID) {
+		for v := range store.VolumesByInstance.All(x.v, i.ID) {
 			if why := x.reason[v.ID]; why != "" {
 				out.stop = fmt.Sprintf("its volume %s was not restored: %s", v.ID, why)
 			}
@@ -258,7 +258,7 @@ func (x *planner) listInstances() {
 
 // Whole reports whether all volumes of the instance come back.
 func (p *RestorePlan) Whole(i RestoredInstance) bool {
-	for v := range store.Volumes.By(p.saved.DB.Stale(), "instance", i.ID) {
+	for v := range store.VolumesByInstance.All(p.saved.DB.Stale(), i.ID) {
 		if p.reason[v.ID] != "" {
 			return false
 		}

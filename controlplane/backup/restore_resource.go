@@ -192,7 +192,7 @@ func omitEjected(r store.Reader, src *source, out *Restored) {
 
 // noteUnsaved names the volumes of an instance that the backup does not have.
 func noteUnsaved(r store.Reader, src *source, out *Restored) {
-	for v := range store.Volumes.By(r, "instance", src.instance.ID) {
+	for v := range store.VolumesByInstance.All(r, src.instance.ID) {
 		if !v.IsCD() && !slices.ContainsFunc(src.volumes, func(then *model.Volume) bool {
 			now := present(r, src, then)
 			return now != nil && now.ID == v.ID
@@ -217,7 +217,7 @@ func stillThere(r store.Reader, src *source) error {
 // present returns the volume that now holds a disk of the backup, or nil. A rollback may have given the disk another volume.
 func present(r store.Reader, src *source, then *model.Volume) *model.Volume {
 	if src.instance != nil {
-		for v := range store.Volumes.By(r, "instance", src.instance.ID) {
+		for v := range store.VolumesByInstance.All(r, src.instance.ID) {
 			if v.ID == then.ID || slices.Contains(copies.Ancestors(r, v), then.ID) {
 				return v
 			}

@@ -17,8 +17,8 @@ import (
 // restorer is the leader's part of restores: it places instances and volumes on hosts as these become ready.
 type restorer struct {
 	*Service
-	checked map[string]bool // hosts that have set their old files aside
-	said    string          // the last reason for waiting that was logged
+	checked    map[string]bool // hosts that have set their old files aside
+	lastReason string          // the last reason for waiting that was logged
 }
 
 func (r *restorer) step(ctx context.Context) error {
@@ -56,7 +56,7 @@ func (s *Service) setWaiting(step string, reasons ...string) {
 // restoring returns the volumes at some steps of their restore.
 func restoring(r store.Reader, steps ...model.VolumeRestore) (out []*model.Volume) {
 	for _, step := range steps {
-		out = slices.AppendSeq(out, store.Volumes.By(r, "restore", string(step)))
+		out = slices.AppendSeq(out, store.VolumesByRestore.All(r, string(step)))
 	}
 	return out
 }
@@ -118,7 +118,7 @@ func (r *restorer) mustCheck(p *model.BackupPlan, h *model.Host) bool {
 
 // awaiting returns the instances that ran and have no host yet.
 func awaiting(r store.Reader) (out []*model.Instance) {
-	for b := range store.Boots.By(r, "waiting", "restored") {
+	for b := range store.BootsByWaiting.All(r, "restored") {
 		if i := store.Instances.Get(r, b.Instance); i != nil && i.Epoch == b.Epoch && lifecycle.AwaitsHost(r, i) {
 			out = append(out, i)
 		}
@@ -221,10 +221,10 @@ func (s *Service) fetchImages(ctx context.Context) (err error) {
 func (r *restorer) report(ctx context.Context) error {
 	p := r.Progress()
 	if !p.Done {
-		if why := summary(p.Waiting); why != r.said && why != "" {
+		if why := summary(p.Waiting); why != r.lastReason && why != "" {
 			r.Log.Info("the restore is waiting", "why", why)
 		}
-		r.said = summary(p.Waiting)
+		r.lastReason = summary(p.Waiting)
 		return nil
 	}
 	err := r.update(ctx, "EndRestore", func(tx *store.Tx) error {

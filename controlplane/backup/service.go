@@ -25,9 +25,6 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// schema is the store schema that has the tables of backups.
-const schema = 7
-
 // Hosts sends a command to a host's agent and waits for the reply.
 type Hosts interface {
 	Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
@@ -82,7 +79,7 @@ func (s *Service) Run(ctx context.Context) {
 		{"restore", (&restorer{Service: s}).step, 5 * time.Second},
 		{"restore images", s.fetchImages, 5 * time.Second},
 		{"restore buckets", s.restoreBuckets, 5 * time.Second},
-		{"ownership", (&heir{Service: s}).step, time.Minute},
+		{"ownership", (&takeover{Service: s}).step, time.Minute},
 		{"problems", (&announcer{Service: s}).step, 30 * time.Second},
 	} {
 		all.Go(func() { s.repeat(ctx, l) })
@@ -175,7 +172,7 @@ func newestFirst(r store.Reader) []*model.Backup {
 
 // snapshotsOf returns the snapshots of a backup.
 func snapshotsOf(r store.Reader, backup string) []*model.Snapshot {
-	return slices.Collect(store.Snapshots.By(r, "backup", backup))
+	return slices.Collect(store.SnapshotsByBackup.All(r, backup))
 }
 
 // holdsData reports whether a backup has ended with something that can be restored.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/cron"
@@ -195,7 +196,7 @@ func (s *Service) Now(ctx context.Context, full bool) (*model.Backup, error) {
 	before, waiting := map[string]bool{}, false
 	err := s.DB.Update(ctx, store.Meta{Action: "BackUpNow", Actor: "operator"}, func(tx *store.Tx) error {
 		switch p := Plan(tx); {
-		case !tx.Knows(schema):
+		case !tx.Knows(schema.Backups):
 			return store.ErrUpgrading
 		case p == nil || !p.Enabled:
 			return apierr.New("InvalidRequest", "Backups are off. Run `mica backup on PLACE` to turn them on.")

@@ -92,7 +92,7 @@ func uncovered(r store.Reader, id string) map[string][]*model.Volume {
 		return nil
 	}
 	have, out := map[string]bool{}, map[string][]*model.Volume{}
-	for s := range store.Snapshots.By(r, "backup", id) {
+	for s := range store.SnapshotsByBackup.All(r, id) {
 		have[s.Volume] = true
 	}
 	for v := range store.Volumes.List(r) {

@@ -14,15 +14,15 @@ import (
 // takeOverAfter is how long a restored cloud waits for a sign of the original, which saves its state every hour.
 const takeOverAfter = saveEvery + 15*time.Minute
 
-// heir watches the repository of a restored cloud that does not own it yet.
-type heir struct {
+// takeover watches the repository of a restored cloud that does not own it yet.
+type takeover struct {
 	*Service
 	looked time.Time
 }
 
 // step takes the repository over once the original cloud has been silent for long enough, and reports an
 // original that still runs.
-func (r *heir) step(ctx context.Context) error {
+func (r *takeover) step(ctx context.Context) error {
 	p := Plan(r.DB.Stale())
 	if p == nil || p.Access != model.AccessWaiting || time.Since(r.looked) < time.Minute {
 		return nil

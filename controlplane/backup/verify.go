@@ -52,7 +52,7 @@ func (s *Service) lineKey(r store.Reader, x *model.Snapshot) ([]byte, error) {
 // that were verified after since.
 func baseFor(r store.Reader, x *model.Snapshot, since time.Time) (base *model.Snapshot) {
 	distance := func(o *model.Snapshot) time.Duration { return o.Created.Sub(x.Created).Abs() }
-	for o := range store.Snapshots.By(r, "line", x.Line) {
+	for o := range store.SnapshotsByLine.All(r, x.Line) {
 		if o.ID != x.ID && o.Usable() && o.Repository == x.Repository && o.Verified.After(since) && (base == nil || distance(o) < distance(base)) {
 			base = o
 		}
@@ -100,7 +100,7 @@ func noteDamage(tx *store.Tx, x *model.Snapshot, damage string) error {
 	if store.Snapshots.Get(tx, x.ID).Damage != "" {
 		return markDamaged(tx, x.Backup, fmt.Sprintf("%s: %s", x.Volume, damage))
 	}
-	for _, o := range slices.Collect(store.Snapshots.By(tx, "line", x.Line)) {
+	for _, o := range slices.Collect(store.SnapshotsByLine.All(tx, x.Line)) {
 		if !o.Usable() {
 			continue
 		}

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // addressesMaxAge limits how often the machine's addresses are read, because announce asks after every write.
@@ -19,8 +22,8 @@ type ownAddresses struct {
 
 // ipv6Addresses returns the IPv6 addresses that belong in this server's row. Hosts block their guests from them.
 // After an error, the previous addresses stay.
-func (c *Cluster) ipv6Addresses(state interface{ Knows(schema int) bool }) []netip.Addr {
-	if c.cfg.InterfaceAddrs == nil || !state.Knows(11) {
+func (c *Cluster) ipv6Addresses(state store.Reader) []netip.Addr {
+	if c.cfg.InterfaceAddrs == nil || !state.Knows(schema.IPv6) {
 		return nil
 	}
 	own := &c.addresses

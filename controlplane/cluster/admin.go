@@ -13,26 +13,26 @@ import (
 
 // Overview is the cluster as `mica cluster status` shows it.
 type Overview struct {
-	Leader   string // none if there is no leader: then the rest is what the server that got the request found
+	Leader   string // empty without a leader; the other fields are then the asked server's own findings
 	Term     uint64
 	Commit   uint64
 	Version  store.Version
-	Schema   int // in force: what is written
-	Known    int // the newest that this program knows
+	Schema   int // the schema in force, which writes use
+	Known    int // the newest schema that this release supports
 	Voters   int
-	Answer   int // of the voters
-	CanLose  int // of the voters that answer, without losing the quorum
+	Answer   int // the number of voters that respond
+	CanLose  int // how many responding voters can fail without losing the quorum
 	Servers  []Seen
 	Hosts    int
 	Up       int
-	Asked    string // the server that got the request
-	Answered string // and the one that answered
+	Asked    string // the server that received the request
+	Answered string // the server that answered it
 }
 
-// Needed is how many voters must answer for a leader to be elected.
+// Needed returns the quorum: the number of voters that must respond to elect a leader.
 func (o *Overview) Needed() int { return majority(max(o.Voters, 1)) }
 
-// NewToken is the answer to the making of a token: its text is shown once.
+// NewToken is the response to creating a join token. The token's text is shown only once.
 type NewToken struct {
 	Token   string
 	ID      string
@@ -40,14 +40,14 @@ type NewToken struct {
 	Expires time.Time
 }
 
-// Removal is the answer to the removal of a member.
+// Removal is the response to removing a member.
 type Removal struct {
-	KeepsAuthority bool // it has the authority's key on its disk
+	KeepsAuthority bool // the member has the CA's key on its disk
 	// Loss is the data that only this member has.
 	Loss []copies.Item `json:",omitempty"`
 }
 
-// Register adds the operator's handlers. All of them want the leader.
+// Register adds the operator's handlers. All of them must run on the leader.
 func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET "+pathOverview, func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.overview()) })
 	handle("GET /v1/backup", c.backup)
@@ -91,7 +91,7 @@ func (c *Cluster) Register(handle func(pattern string, h http.HandlerFunc)) {
 	})
 	handle("DELETE /v1/members/{id}", func(w http.ResponseWriter, r *http.Request) {
 		id, query := r.PathValue("id"), r.URL.Query()
-		if r.Header.Get(relayed) == id { // a server that passes on its own removal hears the answer
+		if r.Header.Get(relayed) == id { // a server that relays its own removal must still get the response
 			defer c.port.spare(id)()
 		}
 		out := c.removal(id)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
@@ -12,10 +13,10 @@ import (
 type MemberView struct {
 	model.Membership
 	Name  string
-	LetIn string // whether, for people
+	LetIn string // whether the member is accepted, as text for the operator
 }
 
-// LetIn lists the members of a state, and whether servers with these authorities let them in.
+// LetIn lists the members in a state, and whether servers that trust the given CAs accept each member.
 func LetIn(v store.View, authorities ...string) []MemberView {
 	out := []MemberView{}
 	for m := range store.Memberships.List(v) {
@@ -25,7 +26,7 @@ func LetIn(v store.View, authorities ...string) []MemberView {
 			row.LetIn = "no, it was removed"
 		case !slices.Contains(authorities, m.CA):
 			row.LetIn = "with a new token: its certificate is from another CA"
-		case len(m.Keys) == 0 && v.Knows(2):
+		case len(m.Keys) == 0 && v.Knows(schema.MemberKeys):
 			row.LetIn = "yes, with the next key that it presents"
 		}
 		if h := store.Hosts.Get(v, m.ID); h != nil {
@@ -38,8 +39,8 @@ func LetIn(v store.View, authorities ...string) []MemberView {
 	return out
 }
 
-// LetInAgain is LetIn for the hosts of a state that a new server begins with. They may have got
-// new keys since it was written, so those are not asked for.
+// LetInAgain is like LetIn, for the hosts in a saved state that a new server starts from. It ignores the recorded keys,
+// because hosts may have renewed their keys since the state was saved.
 func LetInAgain(v store.View, authority string) (out []MemberView) {
 	for _, m := range LetIn(v, authority) {
 		if m.Role != string(pki.RoleHost) || !m.Removed.IsZero() {

@@ -8,9 +8,9 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// KeepsAuthority returns an error if a server of a cluster has lost the authority: with a new
-// one it would start, and neither another server nor a host would know it. One that is on its
-// own from now on may make a new one.
+// KeepsAuthority returns an error if a server that belongs to a cluster has lost its CA. The server could start with a
+// new CA, but no other server or host would trust it. A server that is marked as the only server (MarkAlone) may create
+// a new CA.
 func KeepsAuthority(dataDir, logDir, pkiDir string) error {
 	if _, err := os.Stat(filepath.Join(dataDir, aloneFile)); err == nil {
 		return nil

@@ -21,20 +21,20 @@ import (
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// A backup is a line that says what it is, a line of JSON about it, the state as a
-// snapshot has it, and the SHA-256 of all before.
+// A backup consists of the line backupMark, a line with the BackupInfo as JSON, a snapshot of the state, and the
+// SHA-256 of all preceding bytes.
 const backupMark = "mica backup 1\n"
 
-// BackupInfo says what a backup is of.
+// BackupInfo describes a backup.
 type BackupInfo struct {
-	Server    string // that wrote it
-	Authority string // digest of the cluster's
+	Server    string // the server that wrote the backup
+	Authority string // digest of the cluster's CA
 	Program   string
 	Schema    int
 	Epoch     int64
 	Rev       int64
 	At        time.Time
-	Settings  json.RawMessage // of servers
+	Settings  json.RawMessage // the servers' settings
 	// Secrets are only in the states of `mica backup`, which are sealed as a whole.
 	Secrets *BackupSecrets `json:",omitempty"`
 }
@@ -45,7 +45,7 @@ type BackupSecrets struct {
 	Authority, AuthorityKey []byte // the CA's certificate and key, as PEM
 }
 
-// ErrDamaged says that a file is no backup, or not all of one.
+// ErrDamaged means that a file is not a backup, or is incomplete.
 var ErrDamaged = errors.New("not a complete backup")
 
 type summed struct {
@@ -54,11 +54,11 @@ type summed struct {
 }
 
 func (s summed) Write(p []byte) (int, error) {
-	_, _ = s.Hash.Write(p) // a hash takes all
+	_, _ = s.Hash.Write(p) // writing to a hash never fails
 	return s.Writer.Write(p)
 }
 
-// backup streams the state, as new as all that was answered before.
+// backup streams the state, including every update that was acknowledged before the request.
 func (c *Cluster) backup(w http.ResponseWriter, r *http.Request) {
 	n := c.node.Load()
 	v, err := n.Read(r.Context())
@@ -77,7 +77,7 @@ func (c *Cluster) backup(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// WriteBackup writes the state of a server, with what is said of it.
+// WriteBackup writes a backup that contains info and the node's state.
 func WriteBackup(w io.Writer, info BackupInfo, n *consensus.Node) error {
 	about, err := json.Marshal(info)
 	if err != nil {
@@ -97,8 +97,7 @@ func WriteBackup(w io.Writer, info BackupInfo, n *consensus.Node) error {
 	return err
 }
 
-// ReadBackup checks a whole file, then calls use with what it says of itself and the
-// state.
+// ReadBackup verifies the checksum of a backup file, and then calls use with the backup's description and state.
 func ReadBackup(path string, use func(BackupInfo, io.Reader) error) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -147,11 +146,10 @@ func OpenBackup(path string, f io.ReaderAt, length int64, use func(BackupInfo, i
 	return use(info, in)
 }
 
-// aloneFile marks a server that was made the only one of its cluster: by a restore, or
-// by a recovery.
+// aloneFile marks a server that a restore or a recovery made the only server of its cluster.
 const aloneFile = "alone"
 
-// MarkAlone has the server of a data directory shut all other servers out when it leads.
+// MarkAlone marks a data directory so that its server removes all other servers when it becomes the leader.
 func MarkAlone(dataDir string) error {
 	if err := WriteRoster(dataDir, nil); err != nil {
 		return err
@@ -159,8 +157,8 @@ func MarkAlone(dataDir string) error {
 	return os.WriteFile(filepath.Join(dataDir, aloneFile), []byte("the other servers are shut out when this one leads\n"), 0o600)
 }
 
-// shutOutOthers does what MarkAlone asked for. Hosts may have got new keys since the state was
-// written: the next that each shows is taken.
+// shutOutOthers removes all other servers, as MarkAlone requested. Hosts may have renewed their keys since the state
+// was saved, so it also clears their keys. The next key that each host presents is accepted.
 func (c *Cluster) shutOutOthers(tx *store.Tx) error {
 	var others []*model.Membership
 	for m := range store.Memberships.List(tx) {
@@ -180,7 +178,7 @@ func (c *Cluster) shutOutOthers(tx *store.Tx) error {
 		}
 	}
 	if a := succession(tx); a != nil && a.ID != c.cfg.CA.Digest() && a.ID != c.cfg.CA.Next() {
-		if err := forgetAuthorities(tx); err != nil { // this server has another one
+		if err := forgetAuthorities(tx); err != nil { // this server has a different CA
 			return err
 		}
 	}

@@ -10,38 +10,39 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// A new authority takes the old one's place while the cluster runs. Its certificate is in the
-// state, its key goes from server to server. Each member gets a certificate by it beside the one
-// that it has, and says so; the old one is dropped when all have, or when the operator says so.
-// Each step may be done again: whoever was off, or leads next, goes on where things are.
+// CA rotation replaces the CA while the cluster runs. The state identifies the new CA's certificate, and servers pass
+// its key directly to each other. Each member gets a certificate from the new CA in addition to its current
+// certificate, and reports that. The old CA is dropped when all members have done so, or when the operator drops it.
+// Every step is idempotent, so a member that was offline, or the next leader, continues from the current state.
 
 const (
 	pathNextAuthority = "/v1/peer/next-authority"
-	// followEvery is how often a server tries again what others were not there for.
+	// followEvery is how often a server retries a step that failed because other servers were unavailable.
 	followEvery = 2 * time.Second
 )
 
-// Succession is how far the replacement of the authority is.
+// Succession is the progress of a CA rotation.
 type Succession struct {
-	Authority string // digest of the one in force
-	Next      string // and of the one that takes its place; empty: none does
+	Authority string // digest of the current CA
+	Next      string // digest of the new CA; empty if no rotation is in progress
 	Since     time.Time
 	Members   int
 	Missing   []MissingMember
-	// Drops is when the old one is dropped by itself; zero while somebody is missing.
+	// Drops is when the old CA is dropped automatically. It is zero while any member is missing.
 	Drops time.Time
-	File  string // on each server, with what clients of the API must trust
+	File  string // the file on each server with the CAs that API clients must trust
 }
 
-// MissingMember has no certificate by the next authority yet.
+// MissingMember is a member that has no certificate from the new CA yet.
 type MissingMember struct{ ID, Role, Name, Why string }
 
-// succession returns the last replacement, nil if there was none.
+// succession returns the latest CA rotation, or nil if there has been none.
 func succession(r store.Reader) *model.Authority {
 	for a := range store.Authorities.List(r) {
 		return a
@@ -49,7 +50,7 @@ func succession(r store.Reader) *model.Authority {
 	return nil
 }
 
-// underWay returns the replacement that is not over.
+// underWay returns the CA rotation in progress, or nil.
 func underWay(r store.Reader) *model.Authority {
 	if a := succession(r); a != nil && a.Dropped.IsZero() {
 		return a
@@ -57,8 +58,8 @@ func underWay(r store.Reader) *model.Authority {
 	return nil
 }
 
-// NextAuthority returns the digest of the authority that takes the old one's place, if there is one
-// and this server has it.
+// NextAuthority returns the digest of the new CA if a rotation is in progress and this server has that CA. Otherwise it
+// returns "".
 func (c *Cluster) NextAuthority() string {
 	if a := underWay(c.node.Load().Stale()); a != nil && a.ID == c.cfg.CA.Next() {
 		return a.ID
@@ -66,7 +67,7 @@ func (c *Cluster) NextAuthority() string {
 	return ""
 }
 
-// Succession returns how far the replacement of the authority is.
+// Succession returns the progress of the CA rotation.
 func (c *Cluster) Succession() Succession {
 	v := c.node.Load().Stale()
 	out := Succession{Authority: c.cfg.CA.Digest(), File: c.cfg.CA.File()}
@@ -105,16 +106,16 @@ func missing(v store.View, m *model.Membership) MissingMember {
 	return out
 }
 
-// ReplaceAuthority begins to replace the authority. The old one is kept for a while once everybody
-// has changed, for clients of the API.
+// ReplaceAuthority starts a CA rotation. After all members have switched, the old CA stays trusted for the duration
+// keep, so that API clients have time to switch too.
 func (c *Cluster) ReplaceAuthority(ctx context.Context, keep time.Duration) error {
 	n := c.node.Load()
-	if !n.Stale().Knows(2) {
-		return apierr.New("IncorrectState", "cannot replace the CA until the upgrade is finished; `mica cluster upgrade` shows the next step")
+	if !n.Stale().Knows(schema.MemberKeys) {
+		return store.ErrUpgrading
 	}
 	if a := underWay(n.Stale()); a != nil && (c.cfg.CA.Next() == a.ID || c.fetchNext(ctx, a.ID) == nil) {
 		return nil
-	} // else the only server that had its key is gone, and another one takes its place
+	} // otherwise the only server with the new CA's key is lost, so create another CA
 	if a := succession(n.Stale()); a != nil && !a.Dropped.IsZero() && c.cfg.CA.Digest() == a.Old {
 		return apierr.New("IncorrectState", "the leader has not finished the previous CA replacement; try again in a moment")
 	}
@@ -132,7 +133,7 @@ func (c *Cluster) ReplaceAuthority(ctx context.Context, keep time.Duration) erro
 	})
 }
 
-// forgetAuthorities drops what is known of replacements.
+// forgetAuthorities deletes the records of CA rotations.
 func forgetAuthorities(tx *store.Tx) error {
 	for a := range store.Authorities.List(tx) {
 		if err := store.Authorities.Delete(tx, a.ID); err != nil {
@@ -142,8 +143,8 @@ func forgetAuthorities(tx *store.Tx) error {
 	return nil
 }
 
-// DropAuthority ends the replacement: who has no certificate by the new authority is shut out
-// until it joins again.
+// DropAuthority finishes the CA rotation. A member without a certificate from the new CA is refused until it joins
+// again.
 func (c *Cluster) DropAuthority(ctx context.Context, force bool) error {
 	n := c.node.Load()
 	now := c.Succession()
@@ -166,7 +167,7 @@ func (c *Cluster) DropAuthority(ctx context.Context, force bool) error {
 		}
 		row := *a
 		row.Dropped = tx.Now()
-		for t := range store.JoinTokens.List(tx) { // they name the old one
+		for t := range store.JoinTokens.List(tx) { // tokens contain the old CA's digest
 			if t.Revoked || t.Spent() {
 				continue
 			}
@@ -180,7 +181,7 @@ func (c *Cluster) DropAuthority(ctx context.Context, force bool) error {
 	})
 }
 
-// reconcileAuthority drops the old authority when its time has come, while this server leads.
+// reconcileAuthority drops the old CA when that is due. It runs on the leader.
 func (c *Cluster) reconcileAuthority(ctx context.Context) error {
 	n := c.node.Load()
 	a := underWay(n.Stale())
@@ -207,7 +208,7 @@ func (c *Cluster) reconcileAuthority(ctx context.Context) error {
 	return nil
 }
 
-// succeed takes this server's part in a replacement, until ctx ends.
+// succeed performs this server's steps of CA rotations until ctx is done.
 func (c *Cluster) succeed(ctx context.Context) {
 	n := c.node.Load()
 	var said string
@@ -218,7 +219,7 @@ func (c *Cluster) succeed(ctx context.Context) {
 			said = err.Error()
 			c.cfg.Log.Warn("cannot apply the CA replacement yet", "err", err)
 		}
-		again := time.After(time.Hour) // a replacement may take longer than certificates live
+		again := time.After(time.Hour) // a rotation may outlast a certificate's lifetime
 		if err != nil {
 			again = time.After(followEvery)
 		}
@@ -239,15 +240,15 @@ func (c *Cluster) succeed(ctx context.Context) {
 func (c *Cluster) succeedOnce(ctx context.Context, a *model.Authority) error {
 	ca, m := c.cfg.CA, c.cfg.Member
 	if a != nil && ca.Next() == a.Old && ca.Digest() != a.ID {
-		// The next replacement began before this server saw the last one end.
+		// The next rotation began before this server saw the previous rotation end.
 		if err := errors.Join(ca.Succeed(), m.Drop(a.Old)); err != nil {
 			return err
 		}
 	}
 	switch {
 	case a == nil || ca.Digest() != a.Old:
-		// Done here. A server that starts replays its log, and so also sees replacements that ended
-		// long ago: following one would bring a dropped authority back.
+		// This server has nothing left to do. A starting server replays its log, so it also sees rotations that ended
+		// long ago. Following such a rotation would bring back a dropped CA.
 		return m.Drop(ca.Digest())
 	case ca.Next() != a.ID:
 		if err := c.fetchNext(ctx, a.ID); err != nil {
@@ -273,10 +274,10 @@ func (c *Cluster) succeedOnce(ctx context.Context, a *model.Authority) error {
 	return c.list(ctx, keyChange{ID: who.ID, Role: who.Role, Key: who.Key, CA: a.ID})
 }
 
-// nextAuthority is the next authority, as one server gives it to another.
+// nextAuthority is the new CA, as one server sends it to another.
 type nextAuthority struct{ Certificate, Key []byte }
 
-// fetchNext gets the next authority from a server that has it.
+// fetchNext fetches the new CA from a server that has it.
 func (c *Cluster) fetchNext(ctx context.Context, id string) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -304,7 +305,7 @@ func (c *Cluster) giveNext(w http.ResponseWriter, r *http.Request) {
 	switch id := r.URL.Query().Get("id"); id {
 	case ca.Next():
 		out.Certificate, out.Key, err = ca.ExportNext()
-	case ca.Digest(): // it has taken its place here already
+	case ca.Digest(): // this server has already switched to the new CA
 		out.Certificate = ca.PEM()
 		out.Key, err = ca.ExportKey()
 	}
@@ -315,25 +316,25 @@ func (c *Cluster) giveNext(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, out)
 }
 
-// adopted writes down that a member has a certificate by the next authority.
+// adopted records that a member has a certificate from the new CA.
 func (c *Cluster) adopted(w http.ResponseWriter, r *http.Request) {
 	who := callerOf(r)
 	ctx, cancel := context.WithTimeout(r.Context(), patience)
 	defer cancel()
-	v, err := c.node.Load().Read(ctx) // a server that is behind has not seen the replacement begin
+	v, err := c.node.Load().Read(ctx) // a stale read might not show that the rotation has begun
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	}
 	a := underWay(v)
 	if a == nil {
-		writeJSON(w, struct{}{}) // it is over
+		writeJSON(w, struct{}{}) // the rotation has finished
 		return
 	}
 	done(w, c.list(ctx, keyChange{ID: who.ID, Role: who.Role, Key: who.Key, CA: a.ID}))
 }
 
-// registerAuthority adds the operator's handlers for the authority.
+// registerAuthority adds the operator's handlers for CA rotation.
 func (c *Cluster) registerAuthority(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/authority", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, c.Succession()) })
 	handle("POST /v1/authority", func(w http.ResponseWriter, r *http.Request) {

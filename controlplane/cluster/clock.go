@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// wrongClock is how far a clock may be from the others' before it is called wrong. Time
-// services keep machines within milliseconds, and a question takes up to two seconds.
+// wrongClock is the largest clock offset from the other servers that is not reported as wrong. Time services keep
+// machines within milliseconds of each other, and a status request takes up to two seconds.
 const wrongClock = 5 * time.Second
 
-// ClockWrong reports whether a server's clock is worth a look.
+// ClockWrong reports whether a server's clock offset is large enough for the operator to investigate.
 func (s *Seen) ClockWrong() bool { return s.Clock.Abs() > wrongClock }
 
-// compareClocks changes Clock from how far a clock is ahead of the asking server's to how far it
-// is ahead of most. Of two, nobody knows which is right: there the asking one counts.
+// compareClocks converts each Clock from an offset against the asking server's clock to an offset against the median
+// clock. Two clocks do not show which one is right, so with fewer than three the asking server stays the reference.
 func compareClocks(servers []Seen) {
 	var all []time.Duration
 	for _, s := range servers {
@@ -33,7 +33,7 @@ func compareClocks(servers []Seen) {
 	}
 }
 
-// warnOfClocks has the leader's log name the servers whose clock is wrong.
+// warnOfClocks logs a warning on the leader for each server whose clock is wrong.
 func (c *Cluster) warnOfClocks(servers []Seen) {
 	for _, s := range servers {
 		if s.ClockWrong() {

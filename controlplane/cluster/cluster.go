@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc/peer"
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -22,43 +23,43 @@ import (
 	"github.com/micacloud/mica/internal/net/redirect"
 )
 
-// Config says who this server is. All of it is set before New.
+// Config describes this server. Set all fields before you call New.
 type Config struct {
 	Member  *pki.Member
 	CA      *pki.Authority
-	Listen  string // of the cluster's port
-	Address string // where others reach it
-	Name    string // for people
+	Listen  string // the listen address of the cluster port
+	Address string // the address that other members connect to
+	Name    string // a display name
 	DataDir string
 	Version string
 	Since   time.Time // UsedSince of DataDir
 	Log     *slog.Logger
-	Now     func() time.Time // this server's wall clock, for others to compare. Default: time.Now
-	// SealKeys are the keys of this server's key file, which other servers get.
+	Now     func() time.Time // this server's wall clock, which other servers compare. Default: time.Now
+	// SealKeys are the keys in this server's key file. Other servers can fetch them.
 	SealKeys *seal.Keyring
 	// InterfaceAddrs lists this machine's addresses, as net.InterfaceAddrs does. If it is nil, the server reports none.
 	InterfaceAddrs func() ([]net.Addr, error)
 	// Holdings reads which buckets and images this server has. If it is nil, the server reports none.
 	Holdings func() (Holdings, error)
 
-	// CertificateLife is how long members' certificates are good. Default: 30 days.
+	// CertificateLife is the validity period of members' certificates. Default: 30 days.
 	CertificateLife time.Duration
-	// RemoveDeadAfter is how long a server may be silent before it is removed, if that is
-	// safe for the quorum; 0 never removes one.
+	// RemoveDeadAfter is how long a server may be unreachable before it is removed, provided that the quorum is not at
+	// risk. 0 disables automatic removal.
 	RemoveDeadAfter time.Duration
-	// Settings is what joining servers and hosts learn about the cloud, for their role.
+	// Settings returns the cloud's settings for a joining server or host with the given role.
 	Settings func(pki.Role) (json.RawMessage, error)
 	// Zone returns the full name of a zone that an operator named.
 	Zone func(string) (string, error)
 }
 
-// Cluster is this server's part in the cluster. Make it with New, give its ends to the
-// Node, Attach that, and Run.
+// Cluster connects this server to the rest of the cluster. Create it with New, and pass Stream, Resolve and AskLeader
+// to the consensus.Node. Then call Attach with that node, and Run.
 type Cluster struct {
 	cfg    Config
 	port   *Port
 	mux    *http.ServeMux
-	client *http.Client // to other servers
+	client *http.Client // for requests to other servers
 	node   atomic.Pointer[consensus.Node]
 	asker  asker
 	health health
@@ -66,14 +67,14 @@ type Cluster struct {
 	addresses ownAddresses
 	holdings  ownHoldings
 
-	kept     atomic.Pointer[join.Roster] // the newest that was kept
-	asking   sync.Mutex                  // for a newer one, and keeping it
+	kept     atomic.Pointer[join.Roster] // the newest saved roster
+	asking   sync.Mutex                  // held while requesting or saving a newer roster
 	asked    time.Time
-	learning sync.Map     // members whose keys are being written down
-	warned   atomic.Int64 // of a stranger, Unix seconds
+	learning sync.Map     // the members whose keys are being recorded
+	warned   atomic.Int64 // the last warning about an unknown caller, in Unix seconds
 }
 
-// New opens the port. Nothing is answered before Attach.
+// New opens the cluster port. No request is answered before Attach.
 func New(cfg Config) (*Cluster, error) {
 	if cfg.CertificateLife <= 0 {
 		cfg.CertificateLife = 30 * 24 * time.Hour
@@ -101,13 +102,13 @@ func New(cfg Config) (*Cluster, error) {
 	return c, nil
 }
 
-// Attach gives the node that the cluster's ends were given to.
+// Attach sets the Raft node that uses this Cluster as its transport.
 func (c *Cluster) Attach(n *consensus.Node) { c.node.Store(n) }
 
-// ID is this server's.
+// ID returns this server's ID.
 func (c *Cluster) ID() string { return c.cfg.Member.Identity().ID }
 
-// Stream connects the node to the other servers'.
+// Stream returns the transport that connects the Raft node to the other servers' nodes.
 func (c *Cluster) Stream() *consensus.Stream {
 	return &consensus.Stream{Listener: c.port.Listener(join.ProtoRaft), DialPeer: func(address string, timeout time.Duration) (net.Conn, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
@@ -119,20 +120,20 @@ func (c *Cluster) Stream() *consensus.Stream {
 // Agents is the listener for the agents' gRPC server, which needs Credentials.
 func (c *Cluster) Agents() net.Listener { return c.port.Listener(join.ProtoGRPC) }
 
-// Close ends the port and what goes over it.
+// Close closes the cluster port and its connections.
 func (c *Cluster) Close() error {
 	err := c.port.Close()
 	c.client.CloseIdleConnections()
 	return err
 }
 
-// dial connects to another server, and makes sure that it is one.
+// dial connects to another server, and verifies that the peer is a server of this cluster.
 func (c *Cluster) dial(ctx context.Context, address, proto string) (net.Conn, error) {
 	d := tls.Dialer{Config: c.cfg.Member.ClientConfig(proto, c.Accept)}
 	return d.DialContext(ctx, "tcp", address)
 }
 
-// Resolve returns where a server is now.
+// Resolve returns a server's current address.
 func (c *Cluster) Resolve(id string) (string, bool) {
 	n := c.node.Load()
 	if n == nil {
@@ -145,7 +146,7 @@ func (c *Cluster) Resolve(id string) (string, bool) {
 	return s.Address, true
 }
 
-// Run serves and keeps the cluster in order until ctx ends.
+// Run serves the cluster port and maintains the cluster until ctx is done.
 func (c *Cluster) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { c.serve(ctx, join.ProtoHTTP, c.mux) })
@@ -158,15 +159,14 @@ func (c *Cluster) Run(ctx context.Context) {
 	wg.Wait()
 }
 
-// sweep keeps the roster as new as the state, and ends connections of members as soon as they
-// are removed.
+// sweep keeps the roster up to date with the state, and closes the connections of members as soon as they are removed.
 func (c *Cluster) sweep(ctx context.Context) {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	n := c.node.Load()
 	for before := (store.View{}); ; {
 		changed, now := n.Changed(), n.Stale()
-		if before == (store.View{}) || now.Knows(2) != before.Knows(2) || !store.Memberships.Same(before, now) || !store.Servers.Same(before, now) {
+		if before == (store.View{}) || now.Knows(schema.MemberKeys) != before.Knows(schema.MemberKeys) || !store.Memberships.Same(before, now) || !store.Servers.Same(before, now) {
 			if !newer(c.kept.Load(), now.Version()) {
 				c.keep(rosterOf(now))
 			}
@@ -177,7 +177,7 @@ func (c *Cluster) sweep(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-changed:
-		case <-tick.C: // certificates end without a change of the state
+		case <-tick.C: // certificates expire without a change of the state
 			c.port.Sweep(time.Now())
 		}
 	}
@@ -191,7 +191,8 @@ func (c *Cluster) renewSelf(_ context.Context, request []byte) ([]byte, error) {
 	return c.cfg.CA.Sign(request, c.cfg.Member.Identity(), c.cfg.CertificateLife)
 }
 
-// WhileLeading runs fn whenever the node leads, until it does not or ctx ends.
+// WhileLeading runs fn each time the node becomes the leader, until ctx is done. It cancels fn's context when the node
+// loses leadership.
 func WhileLeading(ctx context.Context, n *consensus.Node, fn func(context.Context)) {
 	for ctx.Err() == nil {
 		changed := n.LeaderChanged()
@@ -217,8 +218,8 @@ func WhileLeading(ctx context.Context, n *consensus.Node, fn func(context.Contex
 	}
 }
 
-// HostOf returns the host that a gRPC call on Agents comes from. Calls of other
-// listeners have none.
+// HostOf returns the ID of the host that made a gRPC call on the Agents listener. ok is false for calls on other
+// listeners.
 func HostOf(ctx context.Context) (id string, ok bool) {
 	if p, is := peer.FromContext(ctx); is {
 		if who, is := p.AuthInfo.(Caller); is {

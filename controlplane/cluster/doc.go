@@ -1,4 +1,3 @@
-// Package cluster makes servers one cluster: the one port with its TLS, joining by
-// token, the way from a follower to the leader, and the upkeep of members. DESIGN.md in
-// this folder says what it promises.
+// Package cluster joins servers into a cluster. It provides the cluster port and its TLS, joining with a token,
+// forwarding from followers to the leader, and membership management. DESIGN.md in this folder lists its guarantees.
 package cluster

@@ -7,9 +7,9 @@ import (
 	"sync"
 )
 
-// greetings are the connections whose callers have not said yet who they are. When all
-// places are taken, the address that has most of them gives one up, its newest: so a
-// stranger, who may have many, does not keep hosts and servers from connecting.
+// greetings tracks the connections whose TLS handshake is in progress. At the limit, the address with the most such
+// connections loses its newest one. An unknown client that opens many connections therefore cannot keep hosts and
+// servers from connecting.
 type greetings struct {
 	places int
 
@@ -18,8 +18,7 @@ type greetings struct {
 	from map[netip.Prefix][]net.Conn
 }
 
-// origin is a caller's IPv4 address, or its IPv6 network of 64 bits, which one machine can
-// have whole.
+// origin returns a caller's IPv4 address, or its IPv6 /64, because one machine can own a whole /64.
 func origin(c net.Conn) netip.Prefix {
 	a, err := netip.ParseAddrPort(c.RemoteAddr().String())
 	if err != nil {
@@ -29,12 +28,12 @@ func origin(c net.Conn) netip.Prefix {
 	if ip.Is4() {
 		bits = 32
 	}
-	network, _ := ip.Prefix(bits) // each has that many
+	network, _ := ip.Prefix(bits) // cannot fail: bits is valid for the address family
 	return network
 }
 
-// enter takes a place for a connection. If it says no, the connection's own address has
-// the most places already. Whom the place is taken from is closed.
+// enter reserves a slot for a connection. At the limit, it closes another address's connection to free a slot, or
+// returns false if the new connection's address already has the most slots.
 func (g *greetings) enter(c net.Conn) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -62,7 +61,7 @@ func (g *greetings) enter(c net.Conn) bool {
 	return true
 }
 
-// leave frees the place of a connection, if it still has one.
+// leave frees a connection's slot, if it still has one.
 func (g *greetings) leave(c net.Conn) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

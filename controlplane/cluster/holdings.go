@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -27,23 +28,17 @@ type ownHoldings struct {
 	last *Holdings
 }
 
-// state is a view or a transaction.
-type state interface {
-	store.Reader
-	Knows(schema int) bool
-}
-
 // withLocalFacts returns this server's row with its present IPv6 addresses and holdings.
-func (c *Cluster) withLocalFacts(r state, s model.Server) model.Server {
+func (c *Cluster) withLocalFacts(r store.Reader, s model.Server) model.Server {
 	s.IPv6 = c.ipv6Addresses(r)
 	row := cmp.Or(store.Servers.Get(r, s.ID), &model.Server{})
 	s.BucketStore, s.Images = row.BucketStore, row.Images
 	has := c.readHoldings()
-	if has == nil || !r.Knows(13) {
+	if has == nil || !r.Knows(schema.Copies) {
 		return s
 	}
 
-	// A store that has vanished is on a disk that is not mounted, unless it has moved to another server.
+	// A bucket store that has disappeared is assumed to be on an unmounted disk, unless another server now has it.
 	moved := func(other *model.Server) bool { return other.ID != s.ID && other.BucketStore == s.BucketStore }
 	if has.BucketStore != "" || slices.ContainsFunc(slices.Collect(store.Servers.List(r)), moved) {
 		s.BucketStore = has.BucketStore
@@ -52,7 +47,7 @@ func (c *Cluster) withLocalFacts(r state, s model.Server) model.Server {
 	return s
 }
 
-// readHoldings returns nil until they have been read once.
+// readHoldings returns this server's holdings, or nil until they have been read successfully.
 func (c *Cluster) readHoldings() *Holdings {
 	own := &c.holdings
 	own.mu.Lock()
@@ -69,15 +64,15 @@ func (c *Cluster) readHoldings() *Holdings {
 	return own.last
 }
 
-// onlyOn returns the data that a server or a host alone has.
+// onlyOn returns the data that exists only on the given server or host.
 func onlyOn(r store.Reader, member string) []copies.Item {
 	return copies.Without(r, copies.Machine{Host: member, Server: member})
 }
 
-// onlyBuckets returns the names of the buckets whose objects no other server has. Until an upgrade to schema 13 is finished,
-// any server may be the only one with any bucket.
-func onlyBuckets(r state, server string) (names []string) {
-	if !r.Knows(13) && store.Servers.Get(r, server) != nil {
+// onlyBuckets returns the names of the buckets whose objects no other server has. Until an upgrade to schema 13 is
+// finished, any server may be the only one with any bucket.
+func onlyBuckets(r store.Reader, server string) (names []string) {
+	if !r.Knows(schema.Copies) && store.Servers.Get(r, server) != nil {
 		for b := range store.Buckets.List(r) {
 			names = append(names, b.Name)
 		}
@@ -113,7 +108,7 @@ func (c *Cluster) awaitImageCopies(ctx context.Context, server string, lost bool
 	return ""
 }
 
-// giveUp has the leader replace the buckets and images that only a server has, from backups where there are any.
+// giveUp asks the leader to replace the buckets and images that exist only on a server, from backups if there are any.
 func giveUp(tx *store.Tx, server string) error {
 	for _, item := range copies.Without(tx, copies.Machine{Server: server}) {
 		var err error

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -25,7 +26,7 @@ func refuse(w http.ResponseWriter, err error) {
 		http.Error(w, e.Message, e.Status)
 		return
 	}
-	if no, ok := errors.AsType[*join.Refusal](err); ok { // the leader's
+	if no, ok := errors.AsType[*join.Refusal](err); ok { // relayed from the leader
 		http.Error(w, no.Message, no.Status)
 		return
 	}
@@ -39,7 +40,7 @@ func denied(format string, args ...any) error {
 	return apierr.WithStatus(http.StatusForbidden, "JoinRefused", format, args...)
 }
 
-// join makes the holder of a token a member.
+// join handles a join request: it makes the holder of a token a member.
 func (c *Cluster) join(w http.ResponseWriter, r *http.Request) {
 	var in join.Request
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&in); err != nil {
@@ -89,7 +90,7 @@ func (c *Cluster) admitMember(ctx context.Context, in *join.Request) (*join.Answ
 	return out, err
 }
 
-// knownZone is the zone of a host that was a member before, or whose token says it.
+// knownZone returns a host's zone, if its token set the zone or the host has registered before.
 func knownZone(v store.View, host string) string {
 	if m := store.Memberships.Get(v, host); m != nil && m.Fixed.Zone != "" {
 		return m.Fixed.Zone
@@ -100,7 +101,7 @@ func knownZone(v store.View, host string) string {
 	return ""
 }
 
-// withZone adds a host's own zone to the settings of all: it need not be said on the host, too.
+// withZone adds a host's zone to the common settings, so that the zone need not also be configured on the host.
 func withZone(settings json.RawMessage, zone string) (json.RawMessage, error) {
 	if zone == "" {
 		return settings, nil
@@ -128,7 +129,7 @@ func checkJoin(in *join.Request) error {
 	return nil
 }
 
-// enter spends the token and writes the member down.
+// enter validates the token, marks it as used, and records the member.
 func (c *Cluster) enter(tx *store.Tx, in *join.Request, key string) error {
 	row := store.JoinTokens.Get(tx, in.Token)
 	hash := pki.Token{Secret: in.Secret}.Hash()
@@ -145,14 +146,14 @@ func (c *Cluster) enter(tx *store.Tx, in *join.Request, key string) error {
 	if err := takeHost(tx, in, &t); err != nil {
 		return err
 	}
-	again := t.UsedBy == in.ID && t.UsedKey == key // its answer was lost
+	again := t.UsedBy == in.ID && t.UsedKey == key // a retry after a lost response
 	if t.Spent() && !again {
 		return denied("the token was already used by %s at %s and is valid for only one %s; "+
 			"create another with `mica token create`", t.UsedBy, t.Used.UTC().Format(time.RFC3339), t.Role)
 	}
 	m := model.Membership{ID: in.ID, Role: string(in.Role), CA: c.cfg.CA.Digest(), Joined: tx.Now(), Keys: []string{key}, Fixed: t.Fixed}
 	old := store.Memberships.Get(tx, in.ID)
-	if old != nil && t.Fixed == (model.Claims{}) { // a host that comes back is what it was
+	if old != nil && t.Fixed == (model.Claims{}) { // a rejoining host keeps its fixed values
 		m.Fixed = old.Fixed
 	}
 	if old != nil && !again {
@@ -178,7 +179,8 @@ func (c *Cluster) enter(tx *store.Tx, in *join.Request, key string) error {
 	return nil
 }
 
-// takeHost makes a new machine the host that its token is for, and refuses any other than that.
+// takeHost handles a token that is for a specific host. A new machine takes that host's ID, and a machine with a
+// different ID is refused.
 func takeHost(tx *store.Tx, in *join.Request, t *model.JoinToken) error {
 	if t.Host == "" || t.Host == in.ID {
 		return nil
@@ -199,10 +201,10 @@ func takeHost(tx *store.Tx, in *join.Request, t *model.JoinToken) error {
 	return nil
 }
 
-// nameIsFree refuses a host that could not register, as another has its name: the token stays
-// good. Hosts of earlier versions do not say their names here.
+// nameIsFree refuses a host that could not register because another host has its name. The token stays valid. Hosts of
+// earlier releases do not send their name in a join request.
 func nameIsFree(tx *store.Tx, in *join.Request) error {
-	h := store.Hosts.First(tx, "name", in.Name)
+	h := store.HostsByName.First(tx, in.Name)
 	if in.Name == "" || h == nil || h.ID == in.ID {
 		return nil
 	}
@@ -223,9 +225,9 @@ func removedForGood(in *join.Request) error {
 		"delete agent/host-id in its data directory and start it again", in.ID)
 }
 
-// putServer writes where a server is.
+// putServer writes a server's row. It refuses an address that another server has.
 func putServer(tx *store.Tx, s model.Server) error {
-	for other := range store.Servers.By(tx, "address", s.Address) {
+	for other := range store.ServersByAddress.All(tx, s.Address) {
 		if other.ID != s.ID {
 			return denied("%s already has the address %s; remove it first with `mica cluster remove %s`", other.ID, s.Address, other.ID)
 		}
@@ -248,7 +250,7 @@ func (c *Cluster) renew(w http.ResponseWriter, r *http.Request) {
 	}
 	who := callerOf(r)
 	key, err := pki.RequestKey(in.DER)
-	if err == nil { // before it is signed: from then on it is shown to all servers
+	if err == nil { // record the key before signing, because the member then presents it to all servers
 		ctx, cancel := context.WithTimeout(r.Context(), patience)
 		defer cancel()
 		if err := c.list(ctx, keyChange{ID: who.ID, Role: who.Role, Had: who.Key, Key: key}); err != nil {
@@ -276,9 +278,9 @@ func (c *Cluster) renew(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, out)
 }
 
-// renewEnded signs the next certificate of a host whose own has ended, as it was without power
-// or out of reach for long. All that it has shown is its key; that it still belongs here the
-// state must say, as it is now: this server may not have heard of a removal yet.
+// renewEnded signs a new certificate for a host whose certificate has expired, for example because the host was powered
+// off or unreachable for a long time. The host has only proved that it has its key. A linearizable read must confirm
+// that it is still a member, because this server may not have applied a removal yet.
 func (c *Cluster) renewEnded(w http.ResponseWriter, r *http.Request) {
 	who := callerOf(r)
 	if who == nil || r.Method != http.MethodPost || r.URL.Path != join.PathRenew {
@@ -302,21 +304,21 @@ func (c *Cluster) renewEnded(w http.ResponseWriter, r *http.Request) {
 	c.renew(w, r)
 }
 
-// TokenRequest says what a token is to be good for.
+// TokenRequest has the parameters of a new join token.
 type TokenRequest struct {
 	Role string        `json:"role"` // server or host; agent means host
 	TTL  time.Duration `json:"ttl"`
 	Host string        `json:"host,omitempty"`
 	// Reusable lets any number of servers join until the token expires.
 	Reusable bool `json:"reusable,omitempty"`
-	// Fixed is what the host is, whatever it says.
+	// Fixed overrides the values that the host reports.
 	Fixed model.Claims `json:"fixed,omitzero"`
 }
 
-// maxTokenLife bounds how long a forgotten token opens the cluster.
+// maxTokenLife limits how long a forgotten token can be used to join the cluster.
 const maxTokenLife = 30 * 24 * time.Hour
 
-// CreateToken makes a token. Its text is given once, here.
+// CreateToken creates a join token. The token's text is returned only here, and is not stored.
 func (c *Cluster) CreateToken(ctx context.Context, in TokenRequest) (string, *model.JoinToken, error) {
 	if in.Role == "agent" {
 		in.Role = string(pki.RoleHost)
@@ -349,16 +351,15 @@ func (c *Cluster) CreateToken(ctx context.Context, in TokenRequest) (string, *mo
 	return t.String(), row, err
 }
 
-// checkFixed completes what a token says of its host.
+// checkFixed validates a token's fixed host values, and expands the zone to its full name.
 func (c *Cluster) checkFixed(in *TokenRequest) error {
 	switch {
 	case in.Role != string(pki.RoleHost):
 		return apierr.New("InvalidParameterValue", "zone, storage and size can be set only for the role agent")
 	case in.Fixed.VCPUs < 0 || in.Fixed.MemoryMiB < 0:
 		return apierr.New("InvalidParameterValue", "the number of vCPUs and the memory size must not be negative")
-	case !c.node.Load().Stale().Knows(2):
-		return apierr.New("IncorrectState", "a token cannot set zone, storage or size until the upgrade is finished; "+
-			"`mica cluster upgrade` shows the next step")
+	case !c.node.Load().Stale().Knows(schema.FixedJoinTokens):
+		return store.ErrUpgrading
 	case in.Fixed.Zone == "":
 		return nil
 	}
@@ -370,7 +371,7 @@ func (c *Cluster) checkFixed(in *TokenRequest) error {
 	return nil
 }
 
-// RevokeToken makes a token useless. Who joined with it stays.
+// RevokeToken makes a token invalid. Members that have already joined with it are not affected.
 func (c *Cluster) RevokeToken(ctx context.Context, id string) error {
 	return c.node.Load().Update(ctx, store.Meta{Action: "RevokeToken", Actor: "operator"}, func(tx *store.Tx) error {
 		row := store.JoinTokens.Get(tx, id)
@@ -383,7 +384,7 @@ func (c *Cluster) RevokeToken(ctx context.Context, id string) error {
 	})
 }
 
-// Tokens lists the tokens that are kept, newest first.
+// Tokens lists the stored tokens, newest first.
 func Tokens(v store.Reader) []*model.JoinToken {
 	out := []*model.JoinToken{}
 	for t := range store.JoinTokens.List(v) {
@@ -398,7 +399,7 @@ func Tokens(v store.Reader) []*model.JoinToken {
 	return out
 }
 
-// forgetOld removes tokens and removals that nobody can come with any more.
+// forgetOld deletes the tokens that expired more than a week ago.
 func (c *Cluster) forgetOld(tx *store.Tx) error {
 	for t := range store.JoinTokens.List(tx) {
 		if tx.Now().Sub(t.Expires) > 7*24*time.Hour {

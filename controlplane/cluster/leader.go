@@ -20,20 +20,20 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Paths of servers among each other.
+// The paths of requests between servers.
 const (
 	pathReadIndex = "/v1/peer/read-index"
 	pathCall      = "/v1/peer/call"
 	pathStatus    = "/v1/peer/status"
-	// PathOperator is where the leader answers what the operator asked another server.
+	// PathOperator is the prefix under which the leader serves operator requests that another server relays.
 	PathOperator = "/v1/operator"
 )
 
-// outcome is the header that says what became of a forwarded call.
+// outcome is the header that reports the result of a forwarded call.
 const outcome = "Mica-Outcome"
 
 const (
-	outcomeDone      = "done"       // the body is the answer's inner XML
+	outcomeDone      = "done"       // the body is the response's inner XML
 	outcomeRefused   = "refused"    // the body is an apierr.Error
 	outcomeNotLeader = "not-leader" // nothing was done
 	outcomeUnknown   = "unknown"
@@ -41,11 +41,12 @@ const (
 
 const (
 	askLimit = 5 * time.Second
-	// patience is how long a question that changes nothing waits for a leader.
+	// patience is how long a request that changes nothing waits for a leader.
 	patience = 10 * time.Second
 )
 
-// AskLeader is the node's: it asks the leader how new a linearizable read must be.
+// AskLeader requests the leader's read index: the revision that a linearizable read must wait for. The Raft node calls
+// it.
 func (c *Cluster) AskLeader(ctx context.Context, leader consensus.Server) (int64, error) {
 	return c.asker.share(ctx, leader)
 }
@@ -72,19 +73,19 @@ func (c *Cluster) readIndex(ctx context.Context, leader consensus.Server) (int64
 	return strconv.ParseInt(string(b), 10, 64)
 }
 
-// leaders is what a node knows of who leads.
+// leaders is a node's knowledge of the current leader.
 type leaders interface {
 	LeaderServer() consensus.Server
 	LeaderMoved() <-chan struct{}
 }
 
-// lastWord is how long a leader that was replaced has to say what became of a call: it hears
-// so from the next one, and nobody else can tell.
+// lastWord is how long a replaced leader has to report the outcome of a call. It learns the outcome from the next
+// leader, and no other server can report it.
 const lastWord = 3 * time.Second
 
-// whileLeads returns a context that ends when somebody else has led for a while: an old leader that is
-// only slow must not keep its callers. Where nobody leads it may well be that a busy server missed
-// some heartbeats, and the leader goes on with its calls.
+// whileLeads returns a context that is cancelled once a server other than id has been the leader for the duration
+// while, so that a slow former leader does not block its callers. If no leader is known, it waits for patience instead:
+// this server may be busy and have missed some heartbeats, while the leader is still processing calls.
 func whileLeads(ctx context.Context, n leaders, id string, while time.Duration) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {
@@ -121,7 +122,7 @@ func (c *Cluster) Leads() bool { return c.node.Load().Leader() }
 // Settled implements server.Forwarder.
 func (c *Cluster) Settled(ctx context.Context) error { return c.node.Load().AwaitLeader(ctx) }
 
-// Forward implements server.Forwarder: it has the leader carry out a call.
+// Forward implements server.Forwarder. It sends a call to the leader, which executes it.
 func (c *Cluster) Forward(ctx context.Context, call server.Forwarded) ([]byte, error) {
 	leader := c.node.Load().LeaderServer()
 	if leader.ID == "" || leader.ID == c.ID() {
@@ -137,8 +138,8 @@ func (c *Cluster) Forward(ctx context.Context, call server.Forwarded) ([]byte, e
 	}
 	ctx, cancel := whileLeads(ctx, c.node.Load(), leader.ID, while)
 	defer cancel()
-	// Before there is a connection nothing can have been sent. After that, only the
-	// leader's word is certain.
+	// Until a connection exists, nothing can have been sent. After that, only the leader's response makes the outcome
+	// certain.
 	var asked atomic.Bool
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { asked.Store(true) }})
 	req, err := http.NewRequestWithContext(traced, http.MethodPost, "https://"+leader.Address+pathCall, bytes.NewReader(body))
@@ -171,7 +172,7 @@ func (c *Cluster) Forward(ctx context.Context, call server.Forwarded) ([]byte, e
 	return nil, fmt.Errorf("%w: the leader responded with %s: %s", store.ErrUnknownOutcome, resp.Status, body)
 }
 
-// ServeCalls answers other servers' Forward with the front's.
+// ServeCalls handles the calls that other servers send with Forward, by passing them to run.
 func (c *Cluster) ServeCalls(run func(context.Context, server.Forwarded) ([]byte, error)) {
 	c.mux.HandleFunc("POST "+pathCall, serversOnly(func(w http.ResponseWriter, r *http.Request) {
 		var call server.Forwarded
@@ -186,7 +187,7 @@ func (c *Cluster) ServeCalls(run func(context.Context, server.Forwarded) ([]byte
 			switch {
 			case is:
 				say = outcomeRefused
-				answer, _ = json.Marshal(refusal) // strings and a number
+				answer, _ = json.Marshal(refusal) // cannot fail: only strings and a number
 			case errors.Is(err, store.ErrNotLeader):
 				say = outcomeNotLeader
 			default:
@@ -194,11 +195,11 @@ func (c *Cluster) ServeCalls(run func(context.Context, server.Forwarded) ([]byte
 			}
 		}
 		w.Header().Set(outcome, say)
-		_, _ = w.Write(answer) // a server that is gone hears nothing
+		_, _ = w.Write(answer) // an error means that the calling server is gone
 	}))
 }
 
-// Ask gets JSON from the leader.
+// Ask sends a GET request to the leader, and decodes the JSON response into out.
 func (c *Cluster) Ask(ctx context.Context, path string, out any) error {
 	leader := c.node.Load().LeaderServer()
 	if leader.ID == "" {
@@ -212,8 +213,8 @@ func (c *Cluster) Ask(ctx context.Context, path string, out any) error {
 	return json.NewDecoder(body).Decode(out)
 }
 
-// Find asks the other servers for a path, until one has it. It is fs.ErrNotExist if all answer
-// that they do not.
+// Find requests a path from each other server in turn, and returns the first successful response. It returns
+// fs.ErrNotExist if all servers respond that they do not have the path.
 func (c *Cluster) Find(ctx context.Context, path string) (io.ReadCloser, error) {
 	failed, nowhere := errors.New("no other server has it"), true
 	for s := range store.Servers.List(c.node.Load().Stale()) {

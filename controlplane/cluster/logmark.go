@@ -18,25 +18,25 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// LogMark is what a server keeps beside the folder of its log, to notice when that is lost:
-// without it, a server whose log is gone looks like one that never had any, and would begin
-// an empty cloud over the guests of the old one.
+// LogMark is a file that a server keeps next to its log directory, to detect the loss of the log. Without the mark, a
+// server that lost its log would look like a new server, and would start an empty cloud while the old cloud's guests
+// still run.
 type LogMark struct {
-	// Log names the log. A file in the log's folder has the same name. It is written once
-	// the log has begun, so that a first start that was killed before begins again.
+	// Log is the log's name. A file in the log directory contains the same name. Log is written only after the log is
+	// initialized, so that an interrupted first start can begin again.
 	Log string `json:"log,omitempty"`
-	// Awaits says where the first log comes from, if this server is not to begin one.
+	// Awaits says where the first log comes from, if this server must not create its own.
 	Awaits string `json:"awaits,omitempty"`
 
-	// What follows is for the message of a server whose log is lost, and for its way back.
+	// The following fields are used in the error message for a lost log, and for rejoining the cluster.
 	Server  string    `json:"server,omitempty"`
 	Since   time.Time `json:"since,omitzero"`
-	Rev     int64     `json:"rev,omitempty"`    // of the state
-	Written time.Time `json:"written,omitzero"` // when it was there
+	Rev     int64     `json:"rev,omitempty"`    // the state's revision
+	Written time.Time `json:"written,omitzero"` // when the state had that revision
 	Others  []string  `json:"others,omitempty"` // addresses of the other servers
 }
 
-// Where a log comes from that its server does not begin.
+// The values of LogMark.Awaits.
 const (
 	FromOthers = "others" // the server joined a cluster
 	FromBackup = "backup" // it is being restored
@@ -44,18 +44,18 @@ const (
 
 const (
 	markFile    = "log.json" // in the data directory
-	logNameFile = "name"     // in the log's folder
+	logNameFile = "name"     // in the log directory
 )
 
-// LostLog says that a server had a log, and has it no longer.
+// LostLog is the error for a server that had a log and no longer has it.
 type LostLog struct {
-	Dir  string // of the log
+	Dir  string // the log directory
 	Mark LogMark
-	// Other says that there is a log, which is not the one that this server had.
+	// Other means that the directory has a log, but not the log that this server last used.
 	Other bool
 }
 
-// Error says what was there and what to do.
+// Error describes the lost log and how to recover.
 func (e *LostLog) Error() string {
 	data := filepath.Dir(e.Dir)
 	var b strings.Builder
@@ -81,9 +81,8 @@ func (e *LostLog) Error() string {
 	return b.String()
 }
 
-// FindLog looks whether the log that a server had is there. It returns the mark to go on
-// with, or a *LostLog. began says of a data directory without a mark, which an older program
-// wrote, whether its server has had a log.
+// FindLog checks that a server still has its log. It returns the mark to continue with, or a *LostLog. Older releases
+// wrote no mark. For such a data directory, began reports whether the server has had a log.
 func FindLog(dataDir, logDir string, began func() bool) (*LogMark, error) {
 	mark, err := readMark(dataDir)
 	if err != nil {
@@ -109,10 +108,10 @@ func FindLog(dataDir, logDir string, began func() bool) (*LogMark, error) {
 	return mark, nil
 }
 
-// MayBegin reports whether the server may begin a log, if its flags say so and has none.
+// MayBegin reports whether the server may create a new log, provided that it has no log and its flags ask for one.
 func (m *LogMark) MayBegin() bool { return m.Log == "" && m.Awaits == "" }
 
-// readMark returns nil if there is none.
+// readMark returns the mark of a data directory, or nil if there is none.
 func readMark(dataDir string) (*LogMark, error) {
 	path := filepath.Join(dataDir, markFile)
 	b, err := os.ReadFile(path)
@@ -138,8 +137,8 @@ func WriteMark(dataDir string, m *LogMark) error {
 	return atomicfile.Write(filepath.Join(dataDir, markFile), append(b, '\n'), 0o600)
 }
 
-// logIn reports whether there is a log in a folder, and its name; a log of an older program
-// has none.
+// logIn reports whether a directory contains a log, and returns the log's name. A log from an older release has no
+// name.
 func logIn(dir string) (have bool, name string, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "wal", "wal-meta.db")); errors.Is(err, fs.ErrNotExist) {
 		return false, "", nil
@@ -153,7 +152,7 @@ func logIn(dir string) (have bool, name string, err error) {
 	return true, strings.TrimSpace(string(b)), nil
 }
 
-// Begun marks the log of a server that has one now: from here on its loss is noticed.
+// Begun records that the server now has a log. From then on, the loss of the log is detected.
 func (m *LogMark) Begun(dataDir, logDir, server string) error {
 	if m.Log != "" && m.Server == server {
 		return nil
@@ -173,11 +172,11 @@ func (m *LogMark) Begun(dataDir, logDir, server string) error {
 	return WriteMark(dataDir, m)
 }
 
-// markEvery is how often the mark follows a state that changes. Who the other servers are is
-// written at once.
+// markEvery is how often the mark is updated while the state changes. A change to the list of other servers is written
+// immediately.
 const markEvery = time.Minute
 
-// Follow keeps the mark as new as the state until ctx ends.
+// Follow keeps the mark up to date with the state until ctx is done.
 func (m *LogMark) Follow(ctx context.Context, dataDir string, n *consensus.Node) error {
 	for range store.Commits(n, ctx.Done()) {
 		v := n.Stale()

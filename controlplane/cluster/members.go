@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/join"
@@ -23,43 +24,43 @@ import (
 
 const pathAnnounce = "/v1/peer/announce"
 
-// reconcileEvery is how often the leader looks after the servers.
+// reconcileEvery is how often the leader reconciles the cluster's servers.
 const reconcileEvery = 500 * time.Millisecond
 
-// PeerStatus is what a server says of itself.
+// PeerStatus is the status that a server reports about itself.
 type PeerStatus struct {
 	consensus.Status
-	Build  string // its program
+	Build  string // its release version
 	Schema int
-	Since  time.Time // its data folder is used by programs that know the schema
-	Clock  time.Time // what its wall clock says; zero from servers that do not tell
-	// SealKeys are the ids of the keys that its key file has.
+	Since  time.Time // since when releases that support Schema have used its data directory
+	Clock  time.Time // its wall clock; zero if the server does not report it
+	// SealKeys are the IDs of the keys in its key file.
 	SealKeys []string `json:",omitempty"`
 
-	ahead time.Duration // of this server's clock
+	ahead time.Duration // how far its clock is ahead of this server's
 }
 
 func (c *Cluster) status() PeerStatus {
 	return PeerStatus{Status: c.node.Load().Status(), Build: c.cfg.Version, Schema: store.Schema, Since: c.cfg.Since, Clock: c.cfg.Now(), SealKeys: c.cfg.SealKeys.Names()}
 }
 
-// health is what the leader heard of the servers.
+// health has the results of the leader's status requests to the other servers.
 type health struct {
 	mu    sync.Mutex
 	peers map[string]*heard
 }
 
 type heard struct {
-	at     time.Time // of the last answer, or of when the leader began to ask
+	at     time.Time // the time of the last response, or of the first request if there was none
 	ok     bool
 	err    string
 	status PeerStatus
 }
 
-// reconcile keeps the servers in order while this one leads.
+// reconcile maintains the cluster's membership while this server is the leader.
 func (c *Cluster) reconcile(ctx context.Context) {
 	c.health.mu.Lock()
-	c.health.peers = map[string]*heard{} // an earlier term's are old
+	c.health.peers = map[string]*heard{} // results from an earlier term are out of date
 	c.health.mu.Unlock()
 	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
@@ -123,7 +124,7 @@ func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
 	return fmt.Errorf("cluster: unknown step %q", p.Do)
 }
 
-// writeSelf makes this server's own rows.
+// writeSelf writes this server's own membership and server rows.
 func (c *Cluster) writeSelf(tx *store.Tx) error {
 	self := c.cfg.Member.Identity()
 	row := model.Membership{ID: c.ID(), Role: string(pki.RoleServer), CA: c.cfg.CA.Digest(), Joined: tx.Now()}
@@ -131,7 +132,7 @@ func (c *Cluster) writeSelf(tx *store.Tx) error {
 	if m != nil {
 		row = *m
 	}
-	if m == nil || tx.Knows(2) && !slices.Contains(m.Keys, self.Key) { // it may have made itself another one
+	if m == nil || tx.Knows(schema.MemberKeys) && !slices.Contains(m.Keys, self.Key) { // it may have created a new key
 		row.Keys = []string{self.Key}
 		if err := store.Memberships.Put(tx, &row); err != nil {
 			return err
@@ -144,7 +145,7 @@ func (c *Cluster) self() model.Server {
 	return model.Server{ID: c.ID(), Name: c.cfg.Name, Address: c.port.Address(), Version: c.cfg.Version}
 }
 
-// announce tells the leader where this server is, until the state says so.
+// announce reports this server's row to the leader whenever the state has different values.
 func (c *Cluster) announce(ctx context.Context) {
 	n := c.node.Load()
 	for {
@@ -178,8 +179,8 @@ func (c *Cluster) announce(ctx context.Context) {
 	}
 }
 
-// announceAddress tells the other servers that this one has a new address. Until then no leader reaches it, so it knows of none.
-// Its row is nil if it has not applied its log yet.
+// announceAddress tells the other servers that this server has a new address. Until then, the leader cannot reach this
+// server, so this server knows of no leader. row is nil if this server has not applied its log yet.
 func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node, row *model.Server) {
 	self := c.self()
 	known := slices.ContainsFunc(n.Status().Servers, func(s consensus.Server) bool { return s.ID == self.ID && s.Address == self.Address })
@@ -198,7 +199,7 @@ func (c *Cluster) announceAddress(ctx context.Context, n *consensus.Node, row *m
 	}
 }
 
-// outcast says so if the others refuse this server: it would wait for them for ever.
+// outcast logs an error if the other servers refuse this server, which would otherwise wait for them forever.
 func (c *Cluster) outcast(ctx context.Context, n *consensus.Node) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
@@ -210,15 +211,15 @@ func (c *Cluster) outcast(ctx context.Context, n *consensus.Node) {
 	}
 }
 
-// Outcast is what to say and to do about a server whose certificate the others refuse.
+// Outcast returns the explanation and the advice for a server whose certificate the other servers refuse.
 func Outcast(id string) string {
 	return "this server was removed from the cluster, and the other servers reject its certificate. Stop it; " +
 		"to rejoin, it needs an empty data directory and a new token. Keep its directory `buckets`, which may have the only copy of S3 objects. " +
 		"If it only lost its pki directory and created a new key, run `mica cluster forget-key " + id + "` on another server"
 }
 
-// others returns the addresses of the other servers by their ids. The state may not have them: a
-// server that begins without a leader has a log, and does not know how much of it counts.
+// others returns the addresses of the other servers, by ID. It also uses Raft's configuration, because the state may
+// lack the servers: a server that starts without a leader does not know how much of its log is committed.
 func (c *Cluster) others(n *consensus.Node) map[string]string {
 	out := map[string]string{}
 	for _, s := range n.Status().Servers {
@@ -231,7 +232,7 @@ func (c *Cluster) others(n *consensus.Node) map[string]string {
 	return out
 }
 
-// announced writes where another server is.
+// announced handles an announcement from another server, and updates that server's row.
 func (c *Cluster) announced(w http.ResponseWriter, r *http.Request) {
 	var s model.Server
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&s); err != nil {
@@ -261,7 +262,7 @@ func (c *Cluster) announced(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, struct{}{})
 }
 
-// probe asks all servers how they are, at once, and writes it down in h.
+// probe requests the status of all other servers concurrently, and records the results in h.
 func (c *Cluster) probe(ctx context.Context, n *consensus.Node, h *health) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
@@ -316,16 +317,17 @@ func (c *Cluster) askStatus(ctx context.Context, address string) (out PeerStatus
 	return out, json.NewDecoder(resp.Body).Decode(&out)
 }
 
-// view is what Decide looks at.
+// view returns the input for Decide.
 func (c *Cluster) view(n *consensus.Node) []Seen { return c.viewWith(n, &c.health) }
 
-// probedView asks the servers first. A server that has just become the leader has not heard from any of them yet.
+// probedView is like view, but probes the servers first. A server that has just become the leader has not heard from
+// any of them yet.
 func (c *Cluster) probedView(ctx context.Context, n *consensus.Node) []Seen {
 	c.probe(ctx, n, &c.health)
 	return c.view(n)
 }
 
-// viewWith returns the servers, with what h has of them.
+// viewWith returns the servers, with their health from h.
 func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 	status := n.Status()
 	inRaft := map[string]consensus.Server{}
@@ -357,7 +359,7 @@ func (c *Cluster) viewWith(n *consensus.Node, h *health) []Seen {
 			s.Clock, s.mute = p.status.ahead, p.status.Clock.IsZero()
 			s.SealKeys = p.status.SealKeys
 		}
-		s.Healthy = s.Healthy && !s.Removed // what it said before does not count: it is refused
+		s.Healthy = s.Healthy && !s.Removed // a removed server is refused, so its earlier responses do not count
 		s.CaughtUp = s.Last+catchUp >= status.Commit
 		if !s.Healthy {
 			s.Clock, s.OnlyBuckets = 0, len(onlyBuckets(n.Stale(), id))
@@ -377,16 +379,17 @@ func (c *Cluster) Members() []Seen { return c.view(c.node.Load()) }
 
 // RemoveOptions override the checks of Remove.
 type RemoveOptions struct {
-	Force bool // the quorum needs the server
-	Lost  bool // the server has the only copy of buckets or images
+	Force bool // remove the server even if the quorum needs it
+	Lost  bool // remove the server even if it has the only copy of buckets or images
 }
 
-// Remove shuts a server or a host out: its certificate is refused from now on, and a server leaves Raft.
+// Remove removes a server or a host from the cluster. Its certificate is refused from now on, and a server also leaves
+// Raft's configuration.
 func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) error {
 	n := c.node.Load()
 	switch only := onlyBuckets(n.Stale(), id); {
 	case len(only) == 0 || allow.Lost:
-	case !n.Stale().Knows(13):
+	case !n.Stale().Knows(schema.Copies):
 		return apierr.New("DependencyViolation", "%s stays: it may have the only copy of S3 buckets, which is not recorded until the upgrade "+
 			"is finished. Check its directory of buckets, and add --lost", id)
 	default:
@@ -401,7 +404,7 @@ func (c *Cluster) Remove(ctx context.Context, id string, allow RemoveOptions) er
 		if err := n.TransferLeadership(); err != nil {
 			return apierr.New("ServerInUse", "%s is the leader and cannot transfer leadership: %v", id, err)
 		}
-		return store.ErrNotLeader // the next leader is asked again
+		return store.ErrNotLeader // the request is retried on the next leader
 	}
 	if m := store.Memberships.Get(n.Stale(), id); m == nil {
 		return noMember(id)
@@ -420,7 +423,7 @@ func noMember(id string) error {
 	return apierr.WithStatus(http.StatusNotFound, "InvalidMember.NotFound", "%q is not a server or host of this cluster", id)
 }
 
-// ForgetKey has the next key taken that a member shows, as it lost its own.
+// ForgetKey clears the recorded keys of a member that lost its key. The next key that the member presents is accepted.
 func (c *Cluster) ForgetKey(ctx context.Context, id string) error {
 	return c.node.Load().Update(ctx, store.Meta{Action: "ForgetKey", Actor: "operator"}, func(tx *store.Tx) error {
 		m := store.Memberships.Get(tx, id)
@@ -443,8 +446,8 @@ func (c *Cluster) shutOut(ctx context.Context, id, actor string) error {
 	})
 }
 
-// ShutOut has a member refused from now on. What it runs, if it is a host, is not
-// touched: see to that first.
+// ShutOut marks a member as removed, so that it is refused from now on. It does not touch a host's guests, so the
+// caller must deal with them first.
 func ShutOut(tx *store.Tx, id string) error {
 	if m := store.Memberships.Get(tx, id); m != nil && m.Removed.IsZero() {
 		row := *m

@@ -12,15 +12,15 @@ import (
 	"strings"
 )
 
-// HandleServers adds a path that other servers may ask this one for.
+// HandleServers registers a handler that only other servers may call.
 func (c *Cluster) HandleServers(pattern string, h http.HandlerFunc) {
 	c.mux.HandleFunc(pattern, serversOnly(h))
 }
 
-// Ask posts a question to a path of another server, and reads its answer, both in JSON.
+// Ask posts a JSON request to a path on another server, and decodes the JSON response.
 type Ask func(ctx context.Context, path string, question, answer any) error
 
-// Others returns how to ask each of the other servers, by their ids.
+// Others returns an Ask function for each other server, by server ID.
 func (c *Cluster) Others() map[string]Ask {
 	out := map[string]Ask{}
 	for id, address := range c.others(c.node.Load()) {

@@ -16,26 +16,25 @@ import (
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// handshakeLimit is how long a caller may take to say who it is; handshakes is how
-// many may be at it at once.
+// handshakeLimit is the timeout of a TLS handshake. handshakes is the maximum number of concurrent handshakes.
 const (
 	handshakeLimit = 10 * time.Second
 	handshakes     = 256
-	// sparing is how long a server that was removed by its own operator may read the answer.
+	// sparing is how long a server that relayed its own removal has to read the response.
 	sparing = time.Second
 )
 
-// Gate says whose certificates are good, of those that the authority signed.
+// Gate decides which of the certificates that the CA signed are accepted.
 type Gate interface {
-	// Admit may take a moment. errUnsure is for a caller that may be a member: it is not told
-	// that it is none.
+	// Admit checks a new connection's caller, and may block briefly. It returns errUnsure if the caller may be a
+	// member. Such a caller is not told that it was rejected as a non-member.
 	Admit(pki.Identity) error
-	// Stays reports at once whether an open connection's caller is still let in.
+	// Stays reports, without blocking, whether the caller of an open connection is still accepted.
 	Stays(pki.Identity) bool
 }
 
-// Port is a server's one port. Who calls is known, and allowed what it asks for, before
-// anything else is read from a connection.
+// Port is a server's cluster port, which carries all cluster protocols. It authenticates the caller and authorizes the
+// requested protocol before anything else is read from a connection.
 type Port struct {
 	tcp       net.Listener
 	address   net.Addr
@@ -49,10 +48,10 @@ type Port struct {
 
 	mu     sync.Mutex
 	conns  map[*Conn]struct{}
-	spared map[string]int // members whose open connections stay for now, by id
+	spared map[string]int // by ID, the members whose connections stay open for now
 }
 
-// Conn is a connection whose caller is known.
+// Conn is a connection whose caller has been authenticated.
 type Conn struct {
 	*tls.Conn
 	Caller *pki.Identity // nil without a certificate
@@ -67,13 +66,13 @@ func (c *Conn) Close() error {
 	return c.Conn.Close()
 }
 
-// advertised is the address that others use, whatever this server listens on.
+// advertised is the address that other members connect to. It may differ from the listen address.
 type advertised string
 
 func (advertised) Network() string  { return "tcp" }
 func (a advertised) String() string { return string(a) }
 
-// OpenPort listens.
+// OpenPort starts listening on the cluster port.
 func OpenPort(listen, address string, member *pki.Member, gate Gate, log *slog.Logger) (*Port, error) {
 	l, err := net.Listen("tcp", listen)
 	if err != nil {
@@ -93,24 +92,24 @@ func OpenPort(listen, address string, member *pki.Member, gate Gate, log *slog.L
 // Listener returns the listener of one protocol. Closing it closes nothing else.
 func (p *Port) Listener(proto string) net.Listener { return p.listeners[proto] }
 
-// Address is where others reach this server.
+// Address returns the address that other members connect to.
 func (p *Port) Address() string { return p.address.String() }
 
-// admit says who may speak what.
+// admit decides whether a caller may use a protocol.
 func (p *Port) admit(proto string, who *pki.Identity) error {
 	if who != nil {
-		if err := p.gate.Admit(*who); err != nil && !errors.Is(err, errUnsure) { // greet ends that one
+		if err := p.gate.Admit(*who); err != nil && !errors.Is(err, errUnsure) { // greet handles errUnsure
 			return fmt.Errorf("%v: %w", who, err)
 		}
 	}
 	switch {
 	case p.listeners[proto] == nil:
 		return errors.New("the client requested no protocol that this port supports")
-	case proto == join.ProtoHTTP: // each path says who may
+	case proto == join.ProtoHTTP: // each path checks its own callers
 		return nil
 	case proto == join.ProtoRaft && who != nil && who.Role == pki.RoleServer:
 		return nil
-	case proto == pki.ProtoRenew && who != nil && who.Role == pki.RoleHost: // servers sign for themselves
+	case proto == pki.ProtoRenew && who != nil && who.Role == pki.RoleHost: // servers sign their own certificates
 		return nil
 	case proto == join.ProtoGRPC && who != nil && who.Role == pki.RoleHost:
 		return nil
@@ -128,7 +127,7 @@ func (p *Port) accept() {
 			}
 			p.log.Warn("cannot accept a connection on the cluster port", "err", err)
 			select {
-			case <-time.After(100 * time.Millisecond): // out of file descriptors, most likely
+			case <-time.After(100 * time.Millisecond): // most likely out of file descriptors
 			case <-p.closed:
 			}
 			continue
@@ -145,7 +144,7 @@ func (p *Port) accept() {
 	}
 }
 
-// greet learns who calls and hands the connection to what it asks for.
+// greet performs the TLS handshake, and passes the connection to the listener of the requested protocol.
 func (p *Port) greet(tcp net.Conn, cfg *tls.Config) {
 	c := &Conn{Conn: tls.Server(tcp, cfg), port: p}
 	ctx, cancel := context.WithTimeout(context.Background(), handshakeLimit)
@@ -164,7 +163,7 @@ func (p *Port) greet(tcp net.Conn, cfg *tls.Config) {
 	p.mu.Lock()
 	p.conns[c] = struct{}{}
 	p.mu.Unlock()
-	// A member that was removed meanwhile was not in the table when that was swept.
+	// If the member was removed during the handshake, Sweep did not see this connection yet.
 	if c.Caller != nil && !p.gate.Stays(*c.Caller) {
 		_ = c.Close()
 		return
@@ -181,8 +180,7 @@ func (p *Port) greet(tcp net.Conn, cfg *tls.Config) {
 	}
 }
 
-// Sweep ends the connections of members that are refused now, or whose certificate has
-// ended.
+// Sweep closes the connections of members that are no longer accepted, or whose certificate has expired.
 func (p *Port) Sweep(now time.Time) {
 	p.mu.Lock()
 	var gone []*Conn
@@ -198,13 +196,12 @@ func (p *Port) Sweep(now time.Time) {
 	p.mu.Unlock()
 	for _, c := range gone {
 		p.log.Info("closed a connection: its certificate is no longer valid", "caller", c.Caller.String())
-		_ = c.NetConn().Close() // at once: an orderly end waits for the caller
+		_ = c.NetConn().Close() // immediately, because a TLS shutdown waits for the caller
 		_ = c.Close()
 	}
 }
 
-// spare keeps a member's open connections until the function that it returns was called, and
-// an answer has had the time to get out.
+// spare keeps a member's connections open until the returned function is called and a response has had time to be sent.
 func (p *Port) spare(id string) (end func()) {
 	count := func(n int) {
 		p.mu.Lock()
@@ -217,7 +214,7 @@ func (p *Port) spare(id string) (end func()) {
 	return func() { time.AfterFunc(sparing, func() { count(-1) }) }
 }
 
-// Close ends the port and all its connections.
+// Close closes the port and all of its connections.
 func (p *Port) Close() error {
 	var err error
 	p.once.Do(func() {
@@ -256,7 +253,7 @@ func (d *protocolListener) Accept() (net.Conn, error) {
 	return nil, net.ErrClosed
 }
 
-// Close implements net.Listener; the port is closed by itself.
+// Close implements net.Listener. It does not close the port.
 func (d *protocolListener) Close() error {
 	d.once.Do(func() { close(d.closed) })
 	return nil
@@ -265,8 +262,8 @@ func (d *protocolListener) Close() error {
 // Addr implements net.Listener.
 func (d *protocolListener) Addr() net.Addr { return d.port.address }
 
-// Credentials tell a gRPC server on Listener(join.ProtoGRPC) who calls: the handshake was
-// done by the port.
+// Credentials returns the transport credentials for a gRPC server on Listener(join.ProtoGRPC). They only pass on the
+// caller's identity, because the port has already performed the handshake.
 func Credentials() credentials.TransportCredentials { return doorCredentials{} }
 
 // Caller is a gRPC peer's AuthInfo.

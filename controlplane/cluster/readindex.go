@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 )
 
-// asker shares questions: whoever asks while one is on its way waits for the next, which
-// is one for all of them. A question answers only those who asked before it was sent.
+// asker batches read-index requests. Callers that arrive while a request is in flight share the next request. A
+// response is valid only for callers that arrived before its request was sent.
 type asker struct {
 	ask func(ctx context.Context, leader consensus.Server) (int64, error)
 
@@ -24,7 +24,7 @@ type question struct {
 	err    error
 }
 
-// share returns the answer to a question that is sent after the call.
+// share returns the response to a request that is sent after share was called.
 func (a *asker) share(ctx context.Context, leader consensus.Server) (int64, error) {
 	a.mu.Lock()
 	q := a.next
@@ -33,7 +33,7 @@ func (a *asker) share(ctx context.Context, leader consensus.Server) (int64, erro
 		if a.busy && a.next == nil {
 			a.next = q
 		} else {
-			// Nothing is on its way, or what waits is for another leader.
+			// No request is in flight, or the queued request is for another leader.
 			a.busy = true
 			go a.run(q)
 		}

@@ -19,26 +19,26 @@ import (
 )
 
 const (
-	// relayed marks what another server passed on: it is passed on once.
+	// relayed is the header that marks a request which another server relayed. A request is relayed only once.
 	relayed = "Mica-Relayed"
-	// pathOverview is the operator's question that is answered without a leader, too.
+	// pathOverview is the operator request that is answered even without a leader.
 	pathOverview = "/v1/cluster"
 
-	// A request whose leader is lost goes to the next one: so many times, with a pause
-	// unless another leads already.
+	// If the leader is lost, a request is retried on the next leader, up to relayTries attempts in total. Each retry
+	// waits for relayPause, unless there already is a new leader.
 	relayTries = 20
 	relayPause = 500 * time.Millisecond
-	// keptBody is how much of a request's body is kept to be sent again.
+	// keptBody is how much of a request's body is buffered for retries.
 	keptBody = 64 << 10
 )
 
-// onLeader serves where the leader is: here, or by asking it.
+// onLeader returns a handler that runs h if this server is the leader, and otherwise relays the request to the leader.
 func (c *Cluster) onLeader(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) { c.toLeader(w, r, "", h) }
 }
 
-// Operator returns the handler of the operator's socket on any server: what local says
-// is answered here, all else by the leader.
+// Operator returns the handler for the operator's socket on any server. Requests for which local returns true are
+// served by this server, and all other requests by the leader.
 func (c *Cluster) Operator(h http.Handler, local func(*http.Request) bool) http.Handler {
 	c.mux.Handle(PathOperator+"/", serversOnly(http.StripPrefix(PathOperator, c.onLeader(h.ServeHTTP)).ServeHTTP))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -50,9 +50,9 @@ func (c *Cluster) Operator(h http.Handler, local func(*http.Request) bool) http.
 	})
 }
 
-// toLeader has the leader answer a request: this server with here, or another one, which has
-// it below prefix. If that one is lost meanwhile, the next leader is asked, unless the first
-// may have changed something.
+// toLeader serves a request on the leader. If this server is the leader, it calls here. Otherwise it relays the
+// request, with prefix added to its path. If the leader is lost meanwhile, the request goes to the next leader, unless
+// the first leader may have changed something.
 func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string, here http.Handler) {
 	n := c.node.Load()
 	if r.Header.Get(relayed) != "" {
@@ -84,7 +84,7 @@ func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string
 			here.ServeHTTP(w, r)
 			return
 		}
-		again, lost := true, errNoLeader // since a moment ago
+		again, lost := true, errNoLeader // the leader was lost a moment ago
 		if leader.ID != "" && leader.ID != c.ID() {
 			again, lost = c.relay(w, r, prefix, leader)
 		}
@@ -108,8 +108,8 @@ type readCloser struct {
 	io.Closer
 }
 
-// awaitLeader waits until somebody leads, and answers the request itself if nobody does. A
-// question for the state of the cluster waits only while there can be a leader.
+// awaitLeader waits for a leader. If none is elected, it responds to the request itself and returns false. A request
+// for the cluster's status waits only if enough voters respond to elect a leader.
 func (c *Cluster) awaitLeader(w http.ResponseWriter, r *http.Request, overview bool) bool {
 	if overview && c.node.Load().LeaderServer().ID == "" {
 		if o := c.survey(r.Context()); o.Leader == "" && o.Answer < o.Needed() {
@@ -131,7 +131,7 @@ func (c *Cluster) awaitLeader(w http.ResponseWriter, r *http.Request, overview b
 	return false
 }
 
-// survey asks all servers how they are, as the leader does while there is one.
+// survey requests the status of all servers, as the leader normally does.
 func (c *Cluster) survey(ctx context.Context) Overview {
 	h := &health{peers: map[string]*heard{}}
 	n := c.node.Load()
@@ -142,7 +142,7 @@ func (c *Cluster) survey(ctx context.Context) Overview {
 		if s.Healthy {
 			continue
 		}
-		s.Heard = time.Time{} // nobody here kept count
+		s.Heard = time.Time{} // this server has not tracked earlier responses
 		if strings.Contains(s.Err, context.DeadlineExceeded.Error()) {
 			s.Err = "no response"
 		}
@@ -150,8 +150,8 @@ func (c *Cluster) survey(ctx context.Context) Overview {
 	return c.overviewOf(servers)
 }
 
-// relay has the leader answer. It returns an error, and has written nothing, if the leader was
-// lost before it did; again says that asking once more does no harm.
+// relay proxies a request to the leader. If the leader is lost before it responds, relay writes nothing and returns an
+// error. again then reports whether a retry is safe.
 func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, leader consensus.Server) (again bool, lost error) {
 	ctx, cancel := whileLeads(r.Context(), c.node.Load(), leader.ID, 0)
 	defer cancel()
@@ -182,8 +182,8 @@ func (c *Cluster) relay(w http.ResponseWriter, r *http.Request, prefix string, l
 	return again, lost
 }
 
-// repeatable reports whether a request may be sent twice. The leader's own removal must be, because that leader steps down
-// before it responds.
+// repeatable reports whether a request may be sent twice. The leader's own removal must be repeatable, because that
+// leader steps down before it responds.
 func repeatable(r *http.Request) bool {
 	removesMember := r.Method == http.MethodDelete && strings.HasPrefix(r.URL.Path, "/v1/members/")
 	return removesMember || r.Method == http.MethodGet || r.Method == http.MethodHead

@@ -23,21 +23,20 @@ import (
 
 const pathReplace = "/v1/peer/replace"
 
-// replacement asks the leader to take a new server in place of one whose log is lost. That
-// one must never vote again: it may have helped to commit what it has forgotten, and would now
-// help to elect a leader without that.
+// replacement asks the leader to replace a server whose log is lost with a new server. The old server must never vote
+// again: it may have acknowledged entries that it has now lost, and could help to elect a leader that lacks them.
 type replacement struct {
 	Old string
 	New model.Server
-	Key string // of the new one's certificate
+	Key string // the key of the new server's certificate
 }
 
-// Comeback is a server that had a log, has lost it, and comes back as a new member.
+// Comeback lets a server that has lost its log rejoin the cluster as a new member.
 type Comeback struct {
 	Old     *pki.Member
 	CA      *pki.Authority
 	PKIDir  string
-	Address string // of the cluster's port
+	Address string // the address of the cluster port
 	Name    string
 	Version string
 	Others  []string // addresses of other servers
@@ -45,13 +44,12 @@ type Comeback struct {
 	Log     *slog.Logger
 }
 
-// comebackLimit is how long the others are asked. The server ends after that, and is started
-// again by whatever starts it.
+// comebackLimit is how long the other servers are asked. After that, the server exits, and its supervisor restarts it.
 const comebackLimit = 2 * time.Minute
 
-// Run has the leader replace the old member by a new one, and returns that. When it returns,
-// the old one has no vote any more, so that nobody takes this server's word for it. It may
-// be run again after a crash: the new member is the same.
+// Run asks the leader to replace the old member with a new member, and returns the new member. When Run succeeds, the
+// old member is no longer a voter, so this server's vote cannot be counted as the old member's. Run can be repeated
+// after a crash, and then uses the same new member.
 func (b *Comeback) Run(ctx context.Context) (*pki.Member, error) {
 	dir := filepath.Join(b.PKIDir, "next")
 	next, err := pki.OpenMember(dir)
@@ -89,8 +87,8 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 			if address == b.Address {
 				continue
 			}
-			// As the old one, which they know. If that was replaced and the answer was lost, and
-			// before an upgrade is finished, as the new one.
+			// First authenticate as the old member, which the other servers know. Fall back to the new member, which is
+			// needed if the old member was replaced and the response was lost, and before an upgrade is finished.
 			err := join.Post(ctx, as(b.Old), address, pathReplace, in, &struct{}{})
 			if no, refused := errors.AsType[*join.Refusal](err); pki.Refused(err) || refused && no.Status == http.StatusForbidden {
 				err = join.Post(ctx, as(next), address, pathReplace, in, &struct{}{})
@@ -100,7 +98,7 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 			}
 			no, refused := errors.AsType[*join.Refusal](err)
 			if refused && no.Status == http.StatusForbidden {
-				return err // asking again changes nothing
+				return err // a retry would be refused too
 			}
 			if refused && no.Status == http.StatusNotFound {
 				err = fmt.Errorf("that server's version does not support rejoining; upgrade it, or run `mica cluster remove %s` there, empty this "+
@@ -123,7 +121,7 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 	}
 }
 
-// replaced takes a new server in place of one that lost its log.
+// replaced handles a request to replace a server that lost its log with a new server.
 func (c *Cluster) replaced(w http.ResponseWriter, r *http.Request) {
 	var in replacement
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 64<<10)).Decode(&in); err != nil {
@@ -163,13 +161,13 @@ func (c *Cluster) replace(ctx context.Context, in replacement) error {
 	if err != nil {
 		return err
 	}
-	// Before the answer: until then a vote of the new server would count as the old one's.
+	// Remove the old server before responding. Until then, the new server's vote would count as the old server's.
 	return n.RemoveServer(in.Old)
 }
 
 func (c *Cluster) enterInPlace(tx *store.Tx, in replacement) error {
 	if store.Servers.Get(tx, in.New.ID) != nil {
-		return nil // its answer was lost
+		return nil // a retry after a lost response
 	}
 	old := store.Memberships.Get(tx, in.Old)
 	if old == nil || old.Role != string(pki.RoleServer) {

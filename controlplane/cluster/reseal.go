@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Reseal works while this server leads: what is readable in the state, as earlier versions wrote it, or sealed by a key that another
-// took the place of, it has sealed again. After that a key that no longer seals is needed for old backups alone.
+// Reseal runs while this server is the leader. It seals, with the current key, the secrets that earlier releases wrote
+// in plain text and those that were sealed with an old key. After that, an old key is needed only for old backups.
 func (s *Sealer) Reseal(ctx context.Context) {
 	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
@@ -31,7 +31,7 @@ func (s *Sealer) Reseal(ctx context.Context) {
 	}
 }
 
-// reseal goes through the whole state, some rows at a time.
+// reseal processes the whole state in batches of rows.
 func (s *Sealer) reseal(ctx context.Context) error {
 	for at := (store.Place{}); ; {
 		err := s.Node.Update(ctx, store.Meta{Action: "SealSecrets", Actor: s.Node.Status().ID}, func(tx *store.Tx) (err error) {

@@ -12,24 +12,25 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// A server that starts has an old state, or none, until somebody leads, and servers have to know
-// each other to elect a leader. So each keeps a roster of the servers beside its state, and asks
-// those that are on it for a newer one when a server calls that is not.
+// A starting server has an old state, or none, until there is a leader, but servers must recognize each other to elect
+// a leader. Each server therefore saves a roster of the servers next to its state. When an unlisted server calls, it
+// asks the listed servers for a newer roster.
 
 const (
 	rosterFile = "servers.json"
 	pathRoster = "/v1/peer/roster"
 )
 
-// rosterOf returns the servers of a state, nil while older programs write it.
+// rosterOf returns the servers in a state. It returns nil while the schema in force is older than 2.
 func rosterOf(v store.View) *join.Roster {
-	if !v.Knows(2) {
+	if !v.Knows(schema.MemberKeys) {
 		return nil
 	}
 	out := &join.Roster{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
@@ -43,12 +44,12 @@ func rosterOf(v store.View) *join.Roster {
 	return out
 }
 
-// newer reports whether a roster is of a later state than a version.
+// newer reports whether a roster comes from a later version of the state than v.
 func newer(r *join.Roster, v store.Version) bool {
 	return r != nil && (r.Epoch > v.Epoch || r.Epoch == v.Epoch && r.Rev > v.Rev)
 }
 
-// WriteRoster keeps the servers in a data directory; nil forgets those that were there.
+// WriteRoster saves a roster in a data directory. A nil roster deletes the saved roster.
 func WriteRoster(dataDir string, r *join.Roster) error {
 	path := filepath.Join(dataDir, rosterFile)
 	if r == nil {
@@ -76,7 +77,7 @@ func readRoster(dataDir string) (*join.Roster, error) {
 	return r, err
 }
 
-// roster is the newest that this server has: of its state, or what it received before.
+// roster returns this server's newest roster, either from its state or from the saved roster.
 func (c *Cluster) roster() *join.Roster {
 	kept, n := c.kept.Load(), c.node.Load()
 	if n == nil || newer(kept, n.Stale().Version()) {
@@ -85,7 +86,7 @@ func (c *Cluster) roster() *join.Roster {
 	return rosterOf(n.Stale())
 }
 
-// keep makes a roster the one to go on with, unless there is a newer one.
+// keep saves a roster, unless the saved roster is newer.
 func (c *Cluster) keep(r *join.Roster) {
 	c.asking.Lock()
 	defer c.asking.Unlock()
@@ -97,7 +98,7 @@ func (c *Cluster) keepLocked(r *join.Roster) {
 		return
 	}
 	if old := c.kept.Load(); old != nil && reflect.DeepEqual(r.Servers, old.Servers) {
-		return // hosts come and go
+		return // the servers are unchanged; only hosts have joined or left
 	}
 	c.kept.Store(r)
 	if err := WriteRoster(c.cfg.DataDir, r); err != nil {
@@ -105,8 +106,8 @@ func (c *Cluster) keepLocked(r *join.Roster) {
 	}
 }
 
-// askRoster asks the servers that are known for a newer roster. Who comes while it asks has the
-// answer, too.
+// askRoster asks the known servers for a newer roster. Callers that arrive while a request is in progress share its
+// result.
 func (c *Cluster) askRoster(ctx context.Context) {
 	began := time.Now()
 	c.asking.Lock()
@@ -124,7 +125,7 @@ func (c *Cluster) askRoster(ctx context.Context) {
 		wg.Go(func() {
 			body, err := c.get(ctx, s.Address, pathRoster)
 			if err != nil {
-				return // as silent as the one that would lead
+				return // that server is unreachable, like the leader
 			}
 			defer body.Close()
 			r := new(join.Roster)
@@ -149,7 +150,7 @@ func (c *Cluster) tellRoster(w http.ResponseWriter, _ *http.Request) {
 	writeJSON(w, r)
 }
 
-// judgeServer is judge for a server whose state is older than its roster.
+// judgeServer is like judge, but uses the roster. It is used while this server's state is older than its roster.
 func judgeServer(r *join.Roster, who pki.Identity) verdict {
 	for _, s := range r.Servers {
 		if s.ID == who.ID {

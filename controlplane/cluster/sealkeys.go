@@ -13,18 +13,18 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
 
-// The keys that secrets are sealed with are in no log and no backup: each server has them in its key
-// file. The state names them. A server that lacks one, as it has just joined, gets it from another, and
-// a new key seals once most servers have it: what is sealed then can be read as long as the log can.
+// The keys that seal secrets are never in the log or in a backup of the state. Each server has them in its key file,
+// and the state has only their IDs. A server that lacks a key, such as a new server, fetches it from another server. A
+// new key is used only once a majority of the voters have it, so sealed secrets are readable whenever the log is.
 
 const pathSealKeys = "/v1/peer/seal-keys"
 
-// giveSealKeys answers another server that lacks a key.
+// giveSealKeys sends this server's keys to another server that lacks one of them.
 func (c *Cluster) giveSealKeys(w http.ResponseWriter, r *http.Request) {
 	if !slices.Contains(c.cfg.SealKeys.Names(), r.URL.Query().Get("id")) {
 		http.Error(w, "this server does not have the key either", http.StatusNotFound)
@@ -33,30 +33,30 @@ func (c *Cluster) giveSealKeys(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(c.cfg.SealKeys.Text())
 }
 
-// Sealer keeps a server's keyring as the state wants it.
+// Sealer keeps a server's keyring in sync with the keys that the state lists.
 type Sealer struct {
 	Node *consensus.Node
 	Keys *seal.Keyring
-	// Servers are all, as the leader sees them.
+	// Servers returns all servers, as the leader sees them.
 	Servers func() []Seen
-	// Find asks the other servers for something, until one has it; nil if there are none.
+	// Find requests a path from the other servers until one has it. It is nil if there are no other servers.
 	Find func(ctx context.Context, path string) (io.ReadCloser, error)
 	Log  *slog.Logger
 
-	looked chan struct{}
-	once   sync.Once
-	said   string // the last complaint
+	looked        chan struct{}
+	once          sync.Once
+	lastComplaint string // the last logged error
 }
 
-// NewSealer returns one that is to Run.
+// NewSealer returns a Sealer. Call Run to start it.
 func NewSealer(n *consensus.Node, keys *seal.Keyring, log *slog.Logger) *Sealer {
 	return &Sealer{Node: n, Keys: keys, Log: log, looked: make(chan struct{})}
 }
 
-// Await waits until the keys are here, or until it is known why not. It is for a server that has caught up with
-// the others: where its state is of an older schema nothing is sealed yet, and there is nothing to wait for.
+// Await waits until this server has the keys, or until getting them has failed. Call it after the server has caught up
+// with the cluster. If the state has a schema without sealing, Await returns immediately.
 func (s *Sealer) Await(ctx context.Context) {
-	if !s.Node.Stale().Knows(2) {
+	if !s.Node.Stale().Knows(schema.SealedSecrets) {
 		return
 	}
 	select {
@@ -65,7 +65,7 @@ func (s *Sealer) Await(ctx context.Context) {
 	}
 }
 
-// Run works until ctx ends.
+// Run keeps the keyring in sync until ctx is done.
 func (s *Sealer) Run(ctx context.Context) {
 	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
@@ -75,13 +75,13 @@ func (s *Sealer) Run(ctx context.Context) {
 		switch {
 		case ctx.Err() != nil:
 			return
-		case errors.Is(err, store.ErrNotLeader): // another one does it
+		case errors.Is(err, store.ErrNotLeader): // the new leader takes over
 			err = nil
-		case err != nil && err.Error() != s.said:
+		case err != nil && err.Error() != s.lastComplaint:
 			s.Log.Error("cannot encrypt or decrypt secrets", "err", err)
 		}
-		if s.said = ""; err != nil {
-			s.said = err.Error()
+		if s.lastComplaint = ""; err != nil {
+			s.lastComplaint = err.Error()
 		}
 		if settled || err != nil {
 			s.once.Do(func() { close(s.looked) })
@@ -95,11 +95,11 @@ func (s *Sealer) Run(ctx context.Context) {
 	}
 }
 
-// look does what is to be done now, and reports whether a key seals.
+// look performs one round of synchronization, and reports whether a key is in use.
 func (s *Sealer) look(ctx context.Context) (settled bool, err error) {
 	v := s.Node.Stale()
-	if !v.Knows(2) {
-		return s.Node.Leader(), nil // as long as older servers read the state nothing is sealed
+	if !v.Knows(schema.SealedSecrets) {
+		return s.Node.Leader(), nil // nothing is sealed while older servers read the state
 	}
 	if s.Node.Leader() {
 		if err := s.lead(ctx); err != nil {
@@ -120,7 +120,7 @@ func (s *Sealer) look(ctx context.Context) (settled bool, err error) {
 	return err == nil, err
 }
 
-// sealing returns the key that seals now, nil before there is one.
+// sealing returns the key that seals new secrets, or nil if there is none yet.
 func sealing(v store.View) (newest *model.SealKey) {
 	for k := range store.SealKeys.List(v) {
 		if !k.InForce.IsZero() && (newest == nil || k.InForce.After(newest.InForce)) {
@@ -130,7 +130,7 @@ func sealing(v store.View) (newest *model.SealKey) {
 	return newest
 }
 
-// lead makes the first key, and puts in force those that most servers have.
+// lead creates the first key, and activates the keys that a majority of the voters have.
 func (s *Sealer) lead(ctx context.Context) error {
 	v := s.Node.Stale()
 	if none(v) {
@@ -178,7 +178,7 @@ func none(r store.Reader) bool {
 	return true
 }
 
-// introduce names a key to all servers, or does nothing if it is to be the first and there is one.
+// introduce adds a key's ID to the state. If first is set and the state already has a key, it does nothing.
 func (s *Sealer) introduce(ctx context.Context, id string, first bool) error {
 	return s.Node.Update(ctx, store.Meta{Action: "AddSealKey", Actor: s.Node.Status().ID}, func(tx *store.Tx) error {
 		if first && !none(tx) {
@@ -188,7 +188,7 @@ func (s *Sealer) introduce(ctx context.Context, id string, first bool) error {
 	})
 }
 
-// most reports whether most of the servers that vote have a key.
+// most reports whether a majority of the voters have a key.
 func (s *Sealer) most(id string) bool {
 	voters, have := 0, 0
 	for _, m := range s.Servers() {
@@ -227,16 +227,16 @@ func (s *Sealer) fetch(ctx context.Context, id string) error {
 // SealKey is a key as `mica cluster keys` shows it.
 type SealKey struct {
 	model.SealKey
-	Seals   bool     // what is sealed now is sealed with it
+	Seals   bool     // new secrets are sealed with this key
 	Missing []string // servers whose key file lacks it
 }
 
-// Register adds the operator's handlers. They want the leader.
+// Register adds the operator's handlers. They must run on the leader.
 func (s *Sealer) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/seal-keys", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, s.list()) })
 	handle("POST /v1/seal-keys", func(w http.ResponseWriter, r *http.Request) {
-		if !s.Node.Stale().Knows(2) {
-			refuse(w, apierr.New("IncorrectState", "the upgrade of this cluster is not finished; `mica cluster upgrade` shows the next step"))
+		if !s.Node.Stale().Knows(schema.SealedSecrets) {
+			refuse(w, store.ErrUpgrading)
 			return
 		}
 		id, err := s.Keys.Make()

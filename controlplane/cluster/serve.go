@@ -17,14 +17,13 @@ import (
 
 type callerKey struct{}
 
-// callerOf returns the member that a request comes from, nil for one without a
-// certificate.
+// callerOf returns the member that sent a request, or nil if the caller has no certificate.
 func callerOf(r *http.Request) *pki.Identity {
 	who, _ := r.Context().Value(callerKey{}).(*pki.Identity)
 	return who
 }
 
-// serversOnly refuses all but other servers.
+// serversOnly refuses callers that are not servers.
 func serversOnly(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		if who := callerOf(r); who == nil || who.Role != pki.RoleServer {
@@ -35,7 +34,7 @@ func serversOnly(h http.HandlerFunc) http.HandlerFunc {
 	}
 }
 
-// membersOnly refuses those without a certificate.
+// membersOnly refuses callers without a certificate.
 func membersOnly(h http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		if callerOf(r) == nil {
@@ -46,8 +45,8 @@ func membersOnly(h http.HandlerFunc) http.HandlerFunc {
 	}
 }
 
-// handlers are the paths of the port. Each says who may: without saying so it is for
-// everybody, and joining alone is.
+// handlers registers the HTTP paths of the cluster port. Each handler must restrict its own callers, or it is open to
+// everybody. Only joining is open to everybody.
 func (c *Cluster) handlers() {
 	c.mux.HandleFunc("POST "+join.PathJoin, c.onLeader(c.join))
 	c.mux.HandleFunc("POST "+join.PathRenew, membersOnly(c.renew))
@@ -69,23 +68,23 @@ func (c *Cluster) handlers() {
 	c.mux.HandleFunc("POST "+pathReplace, serversOnly(c.onLeader(c.replaced)))
 }
 
-// HandleMembers adds a path for members of the cluster.
+// HandleMembers registers a handler that only members of the cluster may call.
 func (c *Cluster) HandleMembers(pattern string, h http.HandlerFunc) {
 	c.mux.HandleFunc(pattern, membersOnly(h))
 }
 
-// HandleLeader adds a path that any server may be asked for by another, and that the
-// leader answers.
+// HandleLeader registers a handler that runs on the leader. Servers may send the request to any server, which relays
+// it.
 func (c *Cluster) HandleLeader(pattern string, h http.HandlerFunc) {
 	c.mux.HandleFunc(pattern, serversOnly(c.onLeader(h)))
 }
 
 func writeJSON(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(v) // a caller who left hears nothing
+	_ = json.NewEncoder(w).Encode(v) // an error means that the caller is gone
 }
 
-// serve answers HTTP on one of the port's protocols until ctx ends.
+// serve serves HTTP on one of the port's protocols until ctx is done.
 func (c *Cluster) serve(ctx context.Context, proto string, handler http.Handler) {
 	web := &http.Server{
 		Handler:           handler,

@@ -12,35 +12,36 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
-// Who is let in: the members that the state lists, with the keys that are written there. The
-// authority's word alone is not enough, as every server that was removed has its key.
+// A caller is accepted only if the state lists it as a member with the key that it presents. A certificate from the CA
+// is not enough, because every removed server still has the CA's key.
 
-// verdict is what a server makes of a certificate that the cluster's authority signed.
+// verdict is the result of checking a certificate that the cluster's CA signed.
 type verdict int
 
 const (
 	listed  verdict = iota
-	unkeyed         // listed, and its key is not written down yet
-	unknown         // not listed, or with another key, as far as this server knows
-	gone            // removed, for good
+	unkeyed         // listed, but its key is not recorded yet
+	unknown         // not listed, or listed with a different key, as far as this server knows
+	gone            // permanently removed
 )
 
-// judge compares a caller with a version of the state.
+// judge checks a caller against a version of the state.
 func judge(v store.View, who pki.Identity) verdict {
 	m := store.Memberships.Get(v, who.ID)
 	switch {
 	case m != nil && !m.Removed.IsZero(), store.RemovedHosts.Get(v, who.ID) != nil:
 		return gone
-	case !v.Knows(2): // servers of the old program sign without a word to the others
+	case !v.Knows(schema.MemberKeys): // servers of the old release sign certificates without telling the others
 		return listed
 	case m == nil && who.Role == pki.RoleHost && store.Hosts.Get(v, who.ID) != nil:
-		return unkeyed // it runs beside a server: the old program wrote down only who joined by token
+		return unkeyed // it runs next to a server; the old release recorded only members that joined with a token
 	case m == nil || m.Role != string(who.Role):
 		return unknown
 	}
@@ -57,7 +58,8 @@ func judgeKey(keys []string, key string) verdict {
 	return unknown
 }
 
-// judge compares a caller with the newest that this server knows, which never gets older.
+// judge checks a caller against the state or the roster, whichever is newer, so it never goes back to older
+// information.
 func (c *Cluster) judge(who pki.Identity) verdict {
 	kept, n := c.kept.Load(), c.node.Load()
 	behind := kept != nil && (n == nil || newer(kept, n.Stale().Version()))
@@ -67,18 +69,18 @@ func (c *Cluster) judge(who pki.Identity) verdict {
 	case behind:
 		return unknown
 	case n == nil:
-		return listed // for the moment until there is a state: Stays looks again
+		return listed // only until there is a state; Stays then checks again
 	}
 	return judge(n.Stale(), who)
 }
 
 var (
-	// errUnsure ends a connection without saying that its caller is no member: it may be one.
+	// errUnsure closes a connection without telling the caller that it is not a member, because it may be a member.
 	errUnsure   = errors.New("cannot currently verify that the caller is a member")
 	errUnlisted = errors.New("its certificate was issued by the cluster's CA, but it is not a listed member or is listed with a different key")
 )
 
-// hearLimit is how long a caller waits while this server makes its state as new as the others'.
+// hearLimit is how long a caller waits while this server catches up with the other servers.
 const hearLimit = 3 * time.Second
 
 // Admit implements Gate.
@@ -108,8 +110,8 @@ func (c *Cluster) Admit(who pki.Identity) error {
 // Stays implements Gate.
 func (c *Cluster) Stays(who pki.Identity) bool { v := c.judge(who); return v == listed || v == unkeyed }
 
-// Accept is for whom this server dials, and for its own host. Who leads has called before, so it is
-// known here.
+// Accept checks a server that this server, or its local host, connects to. Unlike Admit, it does not catch up first: a
+// leader has already connected to this server, so it is known here.
 func (c *Cluster) Accept(who pki.Identity) error {
 	switch c.judge(who) {
 	case gone:
@@ -122,14 +124,14 @@ func (c *Cluster) Accept(who pki.Identity) error {
 	return nil
 }
 
-// hear makes what this server knows as new as what the others do, and reports whether it is.
+// hear catches up with the other servers, and reports whether this server's information is now current.
 func (c *Cluster) hear(who pki.Identity) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), hearLimit)
 	defer cancel()
 	if n := c.node.Load(); n != nil && n.LeaderServer().ID != "" {
 		if _, err := n.Read(ctx); err == nil {
 			_, err := os.Stat(filepath.Join(c.cfg.DataDir, aloneFile))
-			return err != nil // else it is about to forget the keys of a backup
+			return err != nil // if the file exists, this server is about to clear the keys from a backup
 		}
 	}
 	if who.Role == pki.RoleServer {
@@ -140,20 +142,19 @@ func (c *Cluster) hear(who pki.Identity) bool {
 
 const pathKey = "/v1/peer/key"
 
-// keyChange lists a member with a key that it will show. What it had before stays good until the
-// next change.
+// keyChange records a key that a member will present. The member's previous key stays valid until the next change.
 type keyChange struct {
 	ID   string
 	Role pki.Role
 	Key  string
-	Had  string // the key with which it asked; empty: the first that it shows
-	// CA is the authority by which it has a certificate now; empty: as it was.
+	Had  string // the key that authenticated the request; empty for a member's first key
+	// CA is the CA that signed the member's current certificate. Empty leaves it unchanged.
 	CA string
-	// Beside says that the host runs beside a server, which answers for it.
+	// Beside means that the host runs next to a server, which vouches for it.
 	Beside bool
 }
 
-// learn writes down the first key that a member shows: the programs before this one did not.
+// learn records the first key that a member presents. Earlier releases did not record keys.
 func (c *Cluster) learn(who pki.Identity) {
 	if _, busy := c.learning.LoadOrStore(who, true); busy {
 		return
@@ -166,13 +167,13 @@ func (c *Cluster) learn(who pki.Identity) {
 	}
 }
 
-// list has the leader write a key down. It returns when that is done, or refused.
+// list asks the leader to record a key. It retries until the key is recorded, the leader refuses it, or ctx is done.
 func (c *Cluster) list(ctx context.Context, in keyChange) error {
 	n := c.node.Load()
 	switch {
 	case n == nil:
 		return errUnsure // the server is starting
-	case !n.Stale().Knows(2) && !in.Beside:
+	case !n.Stale().Knows(schema.MemberKeys) && !in.Beside:
 		return nil
 	}
 	for {
@@ -221,7 +222,7 @@ func (c *Cluster) changeKey(tx *store.Tx, in keyChange) error {
 	case in.Role != pki.RoleHost:
 		return denied("%s is not a server of this cluster", in.ID)
 	}
-	if slices.Contains(row.Keys, in.Key) || m != nil && !tx.Knows(2) {
+	if slices.Contains(row.Keys, in.Key) || m != nil && !tx.Knows(schema.MemberKeys) {
 		if in.CA == "" || in.CA == row.CA {
 			return nil
 		}
@@ -235,7 +236,7 @@ func (c *Cluster) changeKey(tx *store.Tx, in keyChange) error {
 		return denied("%s is listed with a different key", in.ID)
 	}
 	if row.CA = cmp.Or(in.CA, row.CA); row.CA != c.cfg.CA.Next() && row.CA != c.cfg.CA.Digest() {
-		row.CA = c.cfg.CA.Digest() // the state is a backup's, and the member has changed since
+		row.CA = c.cfg.CA.Digest() // the state is from a backup, and the member has switched CAs since
 	}
 	row.Keys = []string{in.Key}
 	if in.Had != "" {
@@ -244,8 +245,8 @@ func (c *Cluster) changeKey(tx *store.Tx, in keyChange) error {
 	return store.Memberships.Put(tx, &row)
 }
 
-// ListHost lists a host that runs beside this server, with the key of its next certificate and the
-// authority that signs it.
+// ListHost records a host that runs next to this server as a member, with the key of its next certificate and the CA
+// that signs that certificate.
 func (c *Cluster) ListHost(ctx context.Context, host, key, authority string) error {
 	return c.list(ctx, keyChange{ID: host, Role: pki.RoleHost, Key: key, CA: authority, Beside: true})
 }

@@ -17,46 +17,45 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 )
 
-// An upgrade replaces the program of one machine after the other. As long as an older schema
-// is in force nothing is written that the old program could not read, so any server may go
-// back to it. The upgrade is finished by the operator, or by time: then the newest schema
-// that all servers know is put in force, for good.
+// An upgrade replaces the binary on one machine at a time. While the older schema is in force, nothing is written that
+// the old release could not read, so any server can be rolled back. The operator finishes the upgrade, or it finishes
+// automatically after a grace period. The newest schema that all servers support is then put in force permanently.
 
-// Upgrade is how far an upgrade is.
+// Upgrade is the progress of an upgrade.
 type Upgrade struct {
-	InForce int // schema of what is written
-	Known   int // the newest that the leader's program knows
-	// Waits says what keeps it from being finished, such as a server of the old program.
+	InForce int // the schema that writes use
+	Known   int // the newest schema that the leader's release supports
+	// Waits lists what blocks the upgrade from finishing, such as a server that runs the old release.
 	Waits []string
-	// Finishes is when it is finished by itself; zero while something keeps it from that, or
-	// when it is done.
+	// Finishes is when the upgrade finishes automatically. It is zero while the upgrade is blocked, and after it has
+	// finished.
 	Finishes time.Time
 	Servers  []Seen
 	Hosts    []HostProgram
 }
 
-// HostProgram is what a host runs.
+// HostProgram is the release that a host runs.
 type HostProgram struct {
 	ID, Name string
-	Version  string // of its agent; empty: not connected
+	Version  string // the agent's version; empty if the host is not connected
 }
 
-// Upgrader finishes upgrades while its server leads.
+// Upgrader finishes upgrades while its server is the leader.
 type Upgrader struct {
 	Node *consensus.Node
-	// Servers are all, as the leader sees them.
+	// Servers returns all servers, as the leader sees them.
 	Servers func() []Seen
 	// Programs returns the versions of connected hosts' agents, by host.
 	Programs func() map[string]string
-	// Grace is how long going back stays possible once the last server was upgraded.
+	// Grace is how long a rollback stays possible after the last server was upgraded.
 	Grace time.Duration
 }
 
-// sinceFile says since when a data folder is used by programs of a schema.
+// sinceFile records when a release with the current schema first used a data directory.
 const sinceFile = "schema-since"
 
-// UsedSince returns since when a data folder is used by programs that know this one's schema.
-// The first of them writes that down.
+// UsedSince returns when a release with this release's schema first used a data directory. The first such call records
+// the time.
 func UsedSince(dir string, now time.Time) (time.Time, error) {
 	path, mark := filepath.Join(dir, sinceFile), fmt.Sprintf("schema %d ", store.Schema)
 	b, err := os.ReadFile(path)
@@ -72,7 +71,7 @@ func UsedSince(dir string, now time.Time) (time.Time, error) {
 	return now, atomicfile.Write(path, []byte(mark+now.Format(time.RFC3339)+"\n"), 0o600)
 }
 
-// Look returns how far the upgrade is.
+// Look returns the progress of the upgrade.
 func (u *Upgrader) Look() Upgrade {
 	out := Upgrade{InForce: u.Node.Stale().Schema(), Known: store.Schema, Servers: u.Servers()}
 	programs := u.Programs()
@@ -100,7 +99,7 @@ func (u *Upgrader) Look() Upgrade {
 	return out
 }
 
-// Finish puts the newest schema in force, which every server must know.
+// Finish puts the newest schema in force. Every server must support that schema.
 func (u *Upgrader) Finish(ctx context.Context) error {
 	switch now := u.Look(); {
 	case now.InForce >= now.Known:
@@ -111,13 +110,13 @@ func (u *Upgrader) Finish(ctx context.Context) error {
 	return u.Node.Update(ctx, store.Meta{Action: "FinishUpgrade", Actor: u.Node.Status().ID}, func(tx *store.Tx) error { return tx.Raise(store.Schema) })
 }
 
-// Run finishes the upgrade when its time has come, until ctx ends.
+// Run finishes the upgrade when its grace period ends. It runs until ctx is done.
 func (u *Upgrader) Run(ctx context.Context) {
 	tick := time.NewTicker(reconcileEvery)
 	defer tick.Stop()
 	for {
 		if now := u.Look(); !now.Finishes.IsZero() && !time.Now().Before(now.Finishes) {
-			_ = u.Finish(ctx) // refused while leadership moves: it is tried again
+			_ = u.Finish(ctx) // fails during a change of leader, and is then retried
 		}
 		select {
 		case <-ctx.Done():
@@ -127,7 +126,7 @@ func (u *Upgrader) Run(ctx context.Context) {
 	}
 }
 
-// Register adds the operator's handlers. They want the leader.
+// Register adds the operator's handlers. They must run on the leader.
 func (u *Upgrader) Register(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/upgrade", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, u.Look()) })
 	handle("POST /v1/upgrade", func(w http.ResponseWriter, r *http.Request) { done(w, u.Finish(r.Context())) })

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// maxVoters bounds how many servers a commit waits for. More are standbys.
+// maxVoters limits the number of voters, which commits wait for. Additional servers are standbys.
 const maxVoters = 5
 
-// catchUp is how many entries a server may be behind and still be made a voter.
+// catchUp is the number of log entries that a server may lag behind and still be promoted to voter.
 const catchUp = 256
 
 // Seen is a server as the leader sees it.
@@ -16,25 +16,25 @@ type Seen struct {
 	ID, Name, Address, Version string
 
 	Wanted   bool // it has a row: it joined and was not removed
-	Removed  bool // it was shut out
-	InRaft   bool // the log is sent to it
+	Removed  bool // it was removed from the cluster
+	InRaft   bool // it is in Raft's configuration, so it receives the log
 	Voter    bool
 	Leader   bool
-	Healthy  bool          // it answered the last time
+	Healthy  bool          // it responded to the last status request
 	CaughtUp bool          // it has nearly all of the log
-	Heard    time.Time     // when it answered last; zero if it was not asked yet
-	Last     uint64        // index of the newest entry that it has
-	Schema   int           // the newest that its program knows; 0: it has not said
-	Since    time.Time     // programs that know it run there
-	Err      string        // why it did not answer
-	Clock    time.Duration // how far its clock is ahead of that of most servers
-	SealKeys []string      `json:",omitempty"` // that its key file has
-	// OnlyBuckets counts the buckets that no other server has. The leader never removes such a server by itself.
+	Heard    time.Time     // when it last responded; zero if it has not been probed yet
+	Last     uint64        // the index of its newest log entry
+	Schema   int           // the newest schema that it supports; 0 if it has not reported
+	Since    time.Time     // since when it has run releases that support Schema
+	Err      string        // why it did not respond
+	Clock    time.Duration // how far its clock is ahead of the median clock
+	SealKeys []string      `json:",omitempty"` // the IDs of the keys in its key file
+	// OnlyBuckets counts the buckets that no other server has. The leader never removes such a server automatically.
 	OnlyBuckets int  `json:",omitempty"`
-	mute        bool // it does not say what time it has
+	mute        bool // it does not report its clock
 }
 
-// Role says what a server is, for people.
+// Role returns the server's role for display.
 func (s Seen) Role() string {
 	switch {
 	case s.Leader:
@@ -47,23 +47,22 @@ func (s Seen) Role() string {
 	return "joining"
 }
 
-// Step is one change of the cluster.
+// Step is one change of the cluster's membership.
 type Step struct {
 	Do, ID, Address string
 	Why             string
 }
 
-// The steps.
+// The values of Step.Do.
 const (
-	stepAdd     = "add"      // send it the log
-	stepPromote = "promote"  // give it a vote
-	stepDrop    = "drop"     // out of Raft: it was shut out
-	stepShutOut = "shut-out" // it is dead for too long
+	stepAdd     = "add"      // add the server to Raft as a non-voter
+	stepPromote = "promote"  // make the server a voter
+	stepDrop    = "drop"     // take a removed server out of Raft
+	stepShutOut = "shut-out" // remove a server that has been unreachable for too long
 )
 
-// Decide says what to change next; an empty step is nothing. It keeps the number of
-// voters odd: with an even one, one more server could be lost only if one more were
-// there, and until then it is one more that a commit waits for.
+// Decide returns the next membership change, or the zero Step if none is needed. It keeps the number of voters odd. An
+// even number tolerates no more failures than the odd number below it, and makes each commit wait for one more server.
 func Decide(servers []Seen, deadAfter time.Duration, now time.Time) Step {
 	var voters, healthy, ready int
 	for _, s := range servers {
@@ -109,7 +108,7 @@ func Decide(servers []Seen, deadAfter time.Duration, now time.Time) Step {
 	return Step{}
 }
 
-// unsafe says why a server cannot be removed without risk to the quorum, or nothing.
+// unsafe returns the reason why removing a server would put the quorum at risk, or "" if the removal is safe.
 func unsafe(servers []Seen, id string) string {
 	left, healthy := 0, 0
 	for _, s := range servers {

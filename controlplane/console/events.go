@@ -135,7 +135,7 @@ var others = []func(store.Write) string{
 	accountOf(store.KeyPairs, func(r *model.KeyPair) string { return r.Account }),
 	accountOf(store.ElasticIPs, func(r *model.ElasticIP) string { return r.Account }),
 	accountOf(store.ClientVPNEndpoints, func(r *model.ClientVPNEndpoint) string { return r.Account }),
-	accountOf(store.ClientVPNNodes, func(r *model.NATGateway) string { return r.Account }),
+	accountOf(store.ClientVPNNodes, func(r *model.NetworkNode) string { return r.Account }),
 	accountOf(store.LaunchTemplates, func(r *model.LaunchTemplate) string { return r.Account }),
 	accountOf(store.LoadBalancers, func(r *model.LoadBalancer) string { return r.Account }),
 	accountOf(store.HostedZones, func(r *model.HostedZone) string { return r.Account }),
@@ -185,7 +185,7 @@ func (c *Console) theirs(r *http.Request, id string) bool {
 // describes reports whether the API answers a question of a session's user.
 func (c *Console) describes(r *http.Request, region, action, parameter, value string) bool {
 	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}, parameter: {value}}
-	got := &kept{header: http.Header{}}
+	got := &responseRecorder{header: http.Header{}}
 	err := c.ask(got, r, of(r).Temporary, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode()))
 	return err == nil && got.code == http.StatusOK
 }

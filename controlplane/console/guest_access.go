@@ -33,7 +33,7 @@ func (c *Console) authorizeGuest(r *http.Request, id string) error {
 	}
 	call := r.Clone(r.Context())
 	call.Header.Set("X-Amz-Target", "AWSEC2InstanceConnectService.SendSerialConsoleSSHPublicKey")
-	got := &kept{header: http.Header{}, code: http.StatusOK}
+	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
 	if err := c.ask(got, call, of(r).Temporary, region, "ec2-instance-connect", "/", "application/x-amz-json-1.1", body); err != nil {
 		return err
 	}

@@ -73,7 +73,7 @@ func (c *Console) uploadImage(w http.ResponseWriter, r *http.Request) {
 }
 
 // importUpload calls ImportImage for an upload. It adds the tags from the request's query to form.
-func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum string) *kept {
+func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum string) *responseRecorder {
 	query := r.URL.Query()
 	form.Set("Action", "ImportImage")
 	form.Set("Version", "2016-11-15")
@@ -95,7 +95,7 @@ func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum st
 			form.Set("TagSpecification.1.Tag."+strconv.Itoa(n)+".Value", tag[1])
 		}
 	}
-	got := &kept{header: http.Header{}, code: http.StatusOK}
+	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
 	if err := c.ask(got, r, of(r).Temporary, r.PathValue("region"), "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
 		http.Error(got, err.Error(), http.StatusBadRequest)
 	}
@@ -103,7 +103,7 @@ func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum st
 }
 
 // copyTo sends an answer that has its own header.
-func (k *kept) copyTo(w http.ResponseWriter) {
+func (k *responseRecorder) copyTo(w http.ResponseWriter) {
 	maps.Copy(w.Header(), k.header)
 	k.send(w, false)
 }

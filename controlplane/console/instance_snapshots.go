@@ -105,7 +105,7 @@ func (c *Console) snapshotClient(r *http.Request) instancesnapshot.Client {
 // request, or derived from it.
 func (c *Console) askAsUser(r *http.Request, service, action, contentType string, body []byte) ([]byte, error) {
 	for try, pause := 1, 250*time.Millisecond; ; try, pause = try+1, 2*pause {
-		got := &kept{header: http.Header{}, code: http.StatusOK}
+		got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
 		err := r.Context().Err()
 		if err == nil {
 			err = c.ask(got, r, of(r).Temporary, r.PathValue("region"), service, "/", contentType, body)
@@ -129,7 +129,7 @@ func (c *Console) askAsUser(r *http.Request, service, action, contentType string
 }
 
 // errorOf returns the error in a response, or nil.
-func errorOf(got *kept) error {
+func errorOf(got *responseRecorder) error {
 	if got.code == http.StatusOK {
 		return nil
 	}

@@ -20,7 +20,7 @@ type byIssuer struct{ Role, Name, IDToken string }
 // roleNamed returns a role of an account, and those of the account's issuers that its trust policy names.
 func roleNamed(v store.Reader, account, name string) (*model.Identity, []*model.OIDCProvider) {
 	account = accountname.Resolve(v, account)
-	role := store.Identities.First(v, "name", store.IAMName(account, model.IAMRole, name))
+	role := store.IdentitiesByName.First(v, store.IAMName(account, model.IAMRole, name))
 	if role == nil {
 		return nil, nil
 	}

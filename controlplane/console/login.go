@@ -52,7 +52,7 @@ func (c *Console) Link(w http.ResponseWriter, _ *http.Request) {
 
 // operatorsKey returns a key of the operator's root that is in force.
 func (c *Console) operatorsKey(ctx context.Context) (auth.Temporary, error) {
-	for k := range store.AccessKeys.By(c.cfg.DB.Stale(), "account", c.cfg.Account) {
+	for k := range store.AccessKeysByAccount.All(c.cfg.DB.Stale(), c.cfg.Account) {
 		if k.User != "root" {
 			continue
 		}

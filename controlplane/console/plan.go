@@ -57,7 +57,7 @@ func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
 	}
 	s, region := of(r), r.PathValue("region")
 	form.Set("DryRun", "true")
-	tried := &kept{header: w.Header()}
+	tried := &responseRecorder{header: w.Header()}
 	if err := c.ask(tried, r, s.Temporary, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return

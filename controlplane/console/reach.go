@@ -77,7 +77,7 @@ func reachesIn(v store.Reader, account, region string, h model.Header) reaches {
 		return slices.Compare([]string{x.VPC, x.Subnet}, []string{y.VPC, y.Subnet})
 	})
 	gateways := map[string]string{} // by VPC
-	for g := range store.InternetGateways.By(v, "account", account) {
+	for g := range store.InternetGatewaysByAccount.All(v, account) {
 		gateways[g.VPC] = g.ID
 	}
 	if len(out.Ends) > 0 {

@@ -173,7 +173,7 @@ func refuseSignIn(w http.ResponseWriter, err error) {
 
 // prove has STS give out credentials, as any client does, and reads them into proof. What keeps it from that is the answer.
 func (c *Console) prove(w http.ResponseWriter, r *http.Request, key auth.Temporary, form url.Values, proof any) bool {
-	got := &kept{header: http.Header{}, code: http.StatusOK}
+	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
 	if err := c.ask(got, r, key, c.cfg.Regions[0], "sts", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return false
@@ -252,7 +252,7 @@ func (c *Console) call(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
 		return
 	}
-	got := &kept{header: w.Header(), code: http.StatusOK}
+	got := &responseRecorder{header: w.Header(), code: http.StatusOK}
 	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
 	to := apiRequest{
 		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"), service: r.PathValue("service"),
@@ -303,22 +303,22 @@ func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporar
 	return nil
 }
 
-// kept is an answer of the API that is for the console itself.
-type kept struct {
+// responseRecorder is an answer of the API that is for the console itself.
+type responseRecorder struct {
 	header http.Header
 	code   int
 	body   bytes.Buffer
 }
 
-func (k *kept) Header() http.Header         { return k.header }
-func (k *kept) Write(b []byte) (int, error) { return k.body.Write(b) }
-func (k *kept) WriteHeader(code int)        { k.code = code }
+func (k *responseRecorder) Header() http.Header         { return k.header }
+func (k *responseRecorder) Write(b []byte) (int, error) { return k.body.Write(b) }
+func (k *responseRecorder) WriteHeader(code int)        { k.code = code }
 
 // worthPacking is the size from which on an answer is sent packed: a thousand instances are 4 MB, and 0.1 MB then.
 const worthPacking = 4 << 10
 
 // send passes an answer on to a page. Its header is w's.
-func (k *kept) send(w http.ResponseWriter, packed bool) {
+func (k *responseRecorder) send(w http.ResponseWriter, packed bool) {
 	if !packed || k.body.Len() < worthPacking {
 		w.WriteHeader(k.code)
 		_, _ = w.Write(k.body.Bytes()) // a browser that left hears nothing

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -29,7 +30,7 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	err := c.cfg.DB.Update(r.Context(), store.Meta{Action: "KeepConsoleSession", Actor: in.User}, func(tx *store.Tx) error {
-		if !tx.Knows(3) { // nobody can see the list yet, nor end what is in it
+		if !tx.Knows(schema.ConsoleSessions) { // nobody can see the list yet, nor end what is in it
 			return nil
 		}
 		if in.Ended {
@@ -41,7 +42,7 @@ func (c *Console) KeepSession(w http.ResponseWriter, r *http.Request) {
 			ended.Ended = true
 			return store.ConsoleSessions.Put(tx, &ended)
 		}
-		for _, old := range slices.Collect(store.ConsoleSessions.By(tx, "user", store.Key(in.Account, in.User))) {
+		for _, old := range slices.Collect(store.ConsoleSessionsByUser.All(tx, store.Key(in.Account, in.User))) {
 			if !tx.Now().Before(old.Ends) {
 				if err := store.ConsoleSessions.Delete(tx, old.ID); err != nil {
 					return err
@@ -104,7 +105,7 @@ type listedSession struct {
 // listSessions lists where a user is signed in.
 func (c *Console) listSessions(w http.ResponseWriter, r *http.Request) {
 	me, out := of(r), []listedSession{}
-	for s := range store.ConsoleSessions.By(c.cfg.DB.Stale(), "user", store.Key(me.Account, me.User)) {
+	for s := range store.ConsoleSessionsByUser.All(c.cfg.DB.Stale(), store.Key(me.Account, me.User)) {
 		if !s.Ended && c.cfg.Now().Before(s.Ends) {
 			out = append(out, listedSession{s.ID, s.Issued, s.Ends, s.From, s.Agent, s.ID == me.AccessKey})
 		}

@@ -19,7 +19,7 @@ import (
 )
 
 // A visit is the operator's session in a student's account. It has a second cookie, so the operator stays signed in
-// (ADR 223).
+// (see DESIGN.md).
 const (
 	visitCookie = "mica-visit"
 	visitLife   = time.Hour

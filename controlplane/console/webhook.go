@@ -17,7 +17,7 @@ const webhookLookup = 3 * time.Second
 // nothing to the webhook. The URL comes from the API, so the user needs permission to read the subscription.
 func (c *Console) checkWebhook(w http.ResponseWriter, r *http.Request) {
 	form := url.Values{"Action": {"GetSubscriptionAttributes"}, "Version": {"2010-03-31"}, "SubscriptionArn": {r.FormValue("subscription")}}
-	got := &kept{header: http.Header{}, code: http.StatusOK}
+	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
 	if err := c.ask(got, r, of(r).Temporary, r.PathValue("region"), "sns", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return

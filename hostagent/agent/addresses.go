@@ -6,11 +6,11 @@ import (
 	"slices"
 )
 
-// addresses are all that this host has: whoever knows hosts by their addresses may know it by
-// any of them.
+// addresses returns all global unicast IPv4 addresses of this host. A service that recognizes hosts by address may see
+// this host under any of them.
 func (c *Config) addresses() []string {
 	if c.Kernel == nil {
-		return nil // simulated hosts are this machine
+		return nil // simulated hosts share this machine's addresses
 	}
 	all, err := net.InterfaceAddrs()
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package agent is a host's half of Mica: it keeps a session with the control plane,
-// the host's assignments on disk, and the loops that make the host what they say. It
-// adopts what already runs, and works on when the control plane is away.
+// Package agent is the part of Mica that runs on each host. It keeps a session with the control plane, stores the
+// host's assignments on disk, and runs the loops that make the host match them. It adopts the guests that are already
+// running, and keeps working while the control plane is unavailable.
 package agent
 
 import (
@@ -44,7 +44,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Agent is one host's.
+// Agent manages the guests, volumes and network of one host.
 type Agent struct {
 	cfg      Config
 	removed  atomic.Bool // a server has said that this host was removed
@@ -68,7 +68,7 @@ type Agent struct {
 	fetches   fetches
 	status    hostStatus
 	load      loadHistory
-	builds    firmware.Host // where the host's firmware for guests is
+	builds    firmware.Host // locates the host's guest firmware
 
 	offlineStarts offlineStarts
 
@@ -80,47 +80,48 @@ type Agent struct {
 	loading    *loading
 	transfers  *transfers
 	templates  *templates
-	control    atomic.Pointer[grpc.ClientConn] // to the server that this host has a session with
+	control    atomic.Pointer[grpc.ClientConn] // the connection of the current session, or nil
 	bulk       atomic.Pointer[bulkLink]
 	logs       *logspool.Spool // nil on a simulated host
 	keys       dataKeys
-	measured   inbox // by the nodes of load balancers
+	measured   inbox // measurements from load balancer nodes
 
 	screenshots sync.Mutex // one at a time: a large screen takes 40 MB
 }
 
-// network is what the agent needs of the host's network besides what boots need.
+// network is the part of the host's network that the agent uses, in addition to the methods that boots use.
 type network interface {
 	boot.Network
 	// Changed is called when the assignments of VPCs, groups or boots have changed.
 	Changed()
-	// Run keeps the network as assigned until ctx ends.
+	// Run keeps the network in line with the assignments until ctx ends.
 	Run(ctx context.Context)
-	// Objects lists what an instance has in the host's network, for people.
+	// Objects lists an instance's objects in the host's network, for display.
 	Objects(ctx context.Context, b *agentpb.Boot) ([]kernel.Object, error)
-	// Leases says what DHCP tells each of an instance's interfaces, for people.
+	// Leases describes the DHCP lease of each of an instance's interfaces, for display.
 	Leases(b *agentpb.Boot) []string
 	// LANs checks the devices of the assigned LANs.
 	LANs() []*agentpb.LANStatus
 	// Encryption reports the state of the tunnels' encryption, or nil.
 	Encryption() *agentpb.EncryptionStatus
-	// Edge describes the host's BGP sessions and its way out for IPv6.
+	// Edge describes the host's BGP sessions and its IPv6 uplink.
 	Edge() *agentpb.EdgeStatus
 	// Answers reports whether a guest answers at an interface's primary address.
 	Answers(ctx context.Context, i *agentpb.Interface) (bool, error)
-	// Probe sends one packet in an interface's place.
+	// Probe sends one packet on behalf of an interface.
 	Probe(ctx context.Context, p probe.Packet) (probe.Result, error)
-	// Watch looks out for one that is sent elsewhere.
+	// Watch watches for a probe that another host sends.
 	Watch(ctx context.Context, w probe.Watch) (hostnet.Watching, error)
-	// DialFrom connects to a guest from an instance connect endpoint that is here.
+	// DialFrom connects to a guest from an Instance Connect endpoint on this host.
 	DialFrom(ctx context.Context, eni string, to netip.AddrPort) (net.Conn, error)
 	// OpenStream starts a script in a guest, and returns the connection that the script opens to the host.
 	OpenStream(ctx context.Context, agent guestexec.Agent, instance, script string) (io.ReadWriteCloser, error)
-	// VPNConnections ends some connections of a Client VPN server that is here, and lists all.
+	// VPNConnections terminates the requested connections of a Client VPN server on this host, and lists all
+	// connections.
 	VPNConnections(*agentpb.VPNConnections) (*agentpb.VPNConnectionList, error)
 }
 
-// New reads the saved assignments and prepares the loops; nothing runs yet.
+// New reads the saved assignments and prepares the loops. Nothing runs until Run is called.
 func New(cfg Config) (*Agent, error) {
 	dir := filepath.Join(cfg.DataDir, "agent")
 	for _, d := range []string{dir, filepath.Join(cfg.RunDir, "consoles")} {
@@ -173,7 +174,7 @@ func New(cfg Config) (*Agent, error) {
 	}
 	a.exec = &boot.Executor{
 		Hypervisor: cfg.Hypervisor, Volumes: a.volumePort(), Network: a.net, DataDir: cfg.DataDir, RunDir: cfg.RunDir,
-		Accel: cfg.Accel, VNC: true, MTU: cfg.MTU, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Alone: cfg.Alone,
+		Accel: cfg.Accel, VNC: true, MTU: cfg.MTU, HostRun: cfg.HostRun, Uptime: guardian.Now, Log: cfg.Log, Exclusive: cfg.APIOnly,
 		TapName: func(eni string) string { return plan.TapName(cfg.Prefix, eni) },
 	}
 	if cfg.Disk != nil {
@@ -189,7 +190,7 @@ func New(cfg Config) (*Agent, error) {
 	a.exec.Hint = func(instance string) { a.boots.Hint(instance) }
 	if m, ok := cfg.Hypervisor.(hypervisor.Migrator); ok && cfg.Peers != nil {
 		a.mover = &migrate.Mover{Hypervisor: m, Peers: cfg.Peers, Log: cfg.Log, Files: volumeFiles{a}}
-		if s, ok := m.(hypervisor.Socketed); ok { // simulated guests have nothing to carry
+		if s, ok := m.(hypervisor.Socketed); ok { // simulated guests have no state to transfer
 			a.mover.Socket = s.MigrationSocket
 		}
 		if cfg.Kernel != nil {
@@ -233,7 +234,7 @@ func (a *Agent) networkConfig() hostnet.Config {
 	}
 }
 
-// Run works until ctx ends. Guests, their network and their rules stay as they are.
+// Run runs the agent until ctx ends. Guests, their network and their firewall rules are left in place when it returns.
 func (a *Agent) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	defer a.set.Close()
@@ -245,7 +246,7 @@ func (a *Agent) Run(ctx context.Context) {
 	wg.Go(func() { a.net.Run(ctx) })
 	wg.Go(func() { a.watchHost(ctx) })
 	wg.Go(func() { a.boots.Run(ctx) })
-	if !a.cfg.Alone { // thousands of simulated hosts may share one disk
+	if !a.cfg.APIOnly { // thousands of simulated hosts may share one disk
 		wg.Go(func() { a.exec.SaveRunTimes(ctx) })
 	}
 	wg.Go(func() { a.volumes.Run(ctx) })
@@ -276,7 +277,7 @@ func (a *Agent) Run(ctx context.Context) {
 	a.commands.Wait()
 }
 
-// wake hints the loops at what a changed assignment touches.
+// wake sends hints to the loops that are affected by changed assignments.
 func (a *Agent) wake(keys []string) {
 	network, guests := false, false
 	for _, key := range keys {
@@ -291,7 +292,7 @@ func (a *Agent) wake(keys []string) {
 				a.reports.forgetVolume(id)
 			}
 			a.volumes.Hint(id)
-			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may be to get another size
+			if v := a.set.Volume(id); v.GetInstanceId() != "" { // its guest may need to see a new size
 				a.boots.Hint(v.InstanceId)
 			}
 		case "snapshot", "line":
@@ -307,7 +308,7 @@ func (a *Agent) wake(keys []string) {
 			network = true
 			a.status.hint()
 		case "nic", "remote":
-			network = network || a.cfg.Kernel != nil // simulated guests reach nobody
+			network = network || a.cfg.Kernel != nil // simulated guests have no network
 		default:
 			network = true
 		}
@@ -320,7 +321,7 @@ func (a *Agent) wake(keys []string) {
 	}
 }
 
-// instances yields those that are assigned and those that are here.
+// instances yields the instances that are assigned to this host or are present on it.
 func (a *Agent) instances() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		known := map[string]bool{}
@@ -357,14 +358,15 @@ func (a *Agent) findProcesses(instances []string) {
 	}
 }
 
-// over reports whether a boot has ended on this host, whatever the servers know of it.
+// over reports whether a boot has ended on this host, whether or not the servers know that yet.
 func (a *Agent) over(b *agentpb.Boot) bool {
 	return a.reports.phase(b.GetInstanceId(), b.GetEpoch()) >= boot.PhaseEnded
 }
 
-// reconcile does the next step of a boot; on a simulated host all that there are, with one write to its disk.
+// reconcile performs the next step of a boot. On a simulated host it performs all remaining steps, with one write to
+// the simulated disk.
 func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (status *agentpb.BootStatus, again time.Duration, err error) {
-	if !a.cfg.Alone {
+	if !a.cfg.APIOnly {
 		return a.exec.Reconcile(ctx, want, id)
 	}
 	write := a.cfg.Disk.Hold()
@@ -374,10 +376,10 @@ func (a *Agent) reconcile(ctx context.Context, want *agentpb.Boot, id string) (s
 	return status, again, errors.Join(err, write())
 }
 
-// boot does what is to be done for one instance, until there is nothing to do at once.
+// boot reconciles one instance until no step can be taken immediately.
 func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 	if ids.Valid(ids.Template, id) {
-		return 0, nil // its guest has a loop of its own, and is no orphan to be cleared away
+		return 0, nil // a template's guest has its own loop, and is not an orphan to remove
 	}
 	for {
 		want := a.set.Boot(id)
@@ -409,7 +411,8 @@ func (a *Agent) boot(ctx context.Context, id string) (time.Duration, error) {
 			if want != nil && status.Epoch == want.Epoch && status.Phase == boot.PhaseRunning {
 				a.tellVolumes(want)
 			}
-			if was != boot.PhaseRunning && status.Phase == boot.PhaseRunning && !a.cfg.Alone { // else it has said all that it ever will
+			// With Alone, the console gets no more output, so it is not watched.
+			if was != boot.PhaseRunning && status.Phase == boot.PhaseRunning && !a.cfg.APIOnly {
 				a.consoles.Hint(id)
 			}
 			if was < boot.PhaseEnded && status.Phase >= boot.PhaseEnded && a.cfg.Kernel != nil {

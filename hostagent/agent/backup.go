@@ -15,7 +15,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// What `mica backup` asks of hosts.
+// This file handles the commands that `mica backup` sends to hosts.
 
 // holdWrites pauses snapshots and their removal while the repository moves.
 func (s *snapshots) holdWrites() (release func()) {
@@ -80,7 +80,8 @@ func (s *snapshots) keepState(ctx context.Context, k *agentpb.KeepState) error {
 	return line.PutState(ctx, k.Name, k.Data, int(k.Keep))
 }
 
-// verify makes a disk of a snapshot as volumes are made, and compares it with the repository.
+// verify restores a snapshot to a scratch volume in the same way as to a real volume, and compares the result with the
+// repository. An encrypted snapshot is only read.
 func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]byte, error) {
 	if s.maker == nil {
 		return nil, errNoRepository
@@ -101,8 +102,8 @@ func (s *snapshots) verify(ctx context.Context, v *agentpb.VerifySnapshot) ([]by
 		n, err := snapshot.Read(ctx, disk)
 		return []byte(strconv.FormatInt(n, 10)), err
 	}
-	scratch := strings.Replace(v.Snapshot, ids.Snapshot, ids.Volume, 1) // no other volume's: ids are random
-	if err := s.a.cfg.Images.DeleteVolume(scratch); err != nil {        // of one that was interrupted
+	scratch := strings.Replace(v.Snapshot, ids.Snapshot, ids.Volume, 1) // unique, because IDs are random
+	if err := s.a.cfg.Images.DeleteVolume(scratch); err != nil {        // left by an interrupted verification
 		return nil, err
 	}
 	defer func() { _ = s.a.cfg.Images.DeleteVolume(scratch) }()

@@ -25,7 +25,7 @@ func (a *Agent) copyCD(ctx context.Context, want *agentpb.Volume) error {
 	}
 	copied := a.fetches.wait(ctx, "cd "+want.Id, func(ctx context.Context, _ string) error {
 		err := a.take(ctx, want, want.CdFrom)
-		if err == nil && a.set.Volume(want.Id) == nil { // the migration was given up meanwhile
+		if err == nil && a.set.Volume(want.Id) == nil { // the migration was abandoned in the meantime
 			return errors.Join(boot.ErrNotYet, a.deleteVolume(want.Id))
 		}
 		return err
@@ -45,7 +45,7 @@ func (s *snapshots) readerOf(volume string, g snapshot.Guest) snapshot.Guest {
 	return g
 }
 
-// promptWatch is for how long after its start a guest's console is read every second for a CD's prompt. Windows waits about
+// promptWatch is how long after its start a guest's console is read every second for a CD's prompt. Windows waits about
 // five seconds for a key.
 const promptWatch = 3 * time.Minute
 
@@ -63,7 +63,7 @@ func (a *Agent) answerCDPrompt(ctx context.Context, b *agentpb.Boot) (soon bool)
 	if epoch, _ := a.cdPrompts.answered.Load(b.InstanceId); epoch == b.Epoch {
 		return false
 	}
-	out, at, err := a.said(b.InstanceId)
+	out, at, err := a.consoleOutput(b.InstanceId)
 	if err == nil && at.UnixNano() >= b.AcceptedUnixNano && console.AsksForKey(out) {
 		if err := keyboard.PressEnter(ctx, b.InstanceId, b.Epoch); err != nil {
 			a.cfg.Log.Warn("cannot press a key to boot a guest from its CD", "instance_id", b.InstanceId, "boot", b.Epoch, "err", err)

@@ -2,11 +2,11 @@ package agent
 
 import "github.com/micacloud/mica/proto/agentpb"
 
-// gathered is an update that comes in parts.
+// gathered reassembles an update that arrives in parts.
 type gathered struct{ update *agentpb.Update }
 
-// add takes a part, and returns the update when it is whole, else nil. What a session leaves
-// unfinished is dropped with it: the next one begins with a complete set.
+// add adds a part, and returns the update when it is complete, or else nil. An incomplete update is dropped when its
+// session ends, because the next session starts with a complete set.
 func (g *gathered) add(u *agentpb.Update) *agentpb.Update {
 	if g.update == nil {
 		g.update = u

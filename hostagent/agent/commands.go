@@ -18,13 +18,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// command does what a server asks for that is no state, and replies.
+// command executes a server's request that is not part of the assignments, and sends the reply.
 func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.Command) {
 	reply := &agentpb.Reply{Id: c.Id, AtUnixNano: time.Now().UnixNano()}
 	var err error
 	switch k := c.Kind.(type) {
 	case *agentpb.Command_ConsoleOutput:
-		reply.Data, reply.AtUnixNano, err = a.consoleOutput(k.ConsoleOutput.InstanceId)
+		reply.Data, reply.AtUnixNano, err = a.consoleReply(k.ConsoleOutput.InstanceId)
 	case *agentpb.Command_ReadVariables:
 		reply.Data, err = a.readVariables(k.ReadVariables.InstanceId)
 	case *agentpb.Command_ReadTpm:
@@ -91,12 +91,12 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 	}
 }
 
-func (a *Agent) consoleOutput(instance string) ([]byte, int64, error) {
-	out, at, err := a.said(instance)
+func (a *Agent) consoleReply(instance string) ([]byte, int64, error) {
+	out, at, err := a.consoleOutput(instance)
 	return out, at.UnixNano(), err
 }
 
-// openConsole joins a tunnel to the guest's serial port.
+// openConsole connects a tunnel to the guest's serial port.
 func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenConsole) error {
 	guest, err := console.Attach(ctx, a.exec.ConsoleSocket(c.InstanceId), a.exec.ConsoleLog(c.InstanceId))
 	if err != nil {
@@ -105,7 +105,7 @@ func (a *Agent) openConsole(ctx context.Context, conn *grpc.ClientConn, c *agent
 	return join(ctx, conn, c.Tunnel, guest)
 }
 
-// errNoScreen is for people, who read it beside the guest's serial console.
+// errNoScreen is shown to users, next to the guest's serial console.
 var errNoScreen = errors.New("this guest was started without a display: stop and start the instance to add one")
 
 // dialScreen connects to the VNC server of a guest's QEMU.
@@ -128,7 +128,7 @@ func (a *Agent) dialScreen(ctx context.Context, instance string) (net.Conn, erro
 	return guest, nil
 }
 
-// openScreen joins a tunnel to the guest's screen.
+// openScreen connects a tunnel to the guest's screen.
 func (a *Agent) openScreen(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenScreen) error {
 	guest, err := a.dialScreen(ctx, c.InstanceId)
 	if err != nil {
@@ -158,7 +158,7 @@ func (a *Agent) diagnose(ctx context.Context) ([]byte, error) {
 	return json.Marshal(a.cfg.Diagnose(ctx))
 }
 
-// openTunnel connects to an address of a VPC from an endpoint there, and dials back to the server.
+// openTunnel connects to an address in a VPC from an Instance Connect endpoint, and dials back to the server.
 func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentpb.OpenTunnel) error {
 	to, err := netip.ParseAddr(c.Address)
 	if err != nil {
@@ -171,7 +171,8 @@ func (a *Agent) openTunnel(ctx context.Context, conn *grpc.ClientConn, c *agentp
 	return join(ctx, conn, c.Tunnel, guest)
 }
 
-// join dials back to the server, and joins the tunnel of that name to a part of a guest, which it closes.
+// join dials back to the server, and copies data between the named tunnel and a connection to a guest. It closes that
+// connection when the tunnel ends.
 func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.ReadWriteCloser) error {
 	stream, err := agentpb.NewControlClient(conn).Tunnel(ctx)
 	if err != nil {
@@ -213,15 +214,15 @@ func join(ctx context.Context, conn *grpc.ClientConn, tunnel string, guest io.Re
 
 var _ io.Closer = (*console.Session)(nil)
 
-// OnHost is what a host has of an instance, for people who want to see inside.
+// OnHost describes an instance's resources on its host, for `mica explain`.
 type OnHost struct {
 	Host     string                 `json:"host"`
 	Dir      string                 `json:"dir"`
 	Guest    []hypervisor.Guest     `json:"guest"`
 	Domain   hypervisor.Description `json:"domain"`
 	Network  []kernel.Object        `json:"network"`
-	Leases   []string               `json:"leases,omitempty"` // what DHCP tells each interface
-	Steps    []string               `json:"next_steps"`       // what the host would do now
+	Leases   []string               `json:"leases,omitempty"` // the DHCP lease of each interface
+	Steps    []string               `json:"next_steps"`       // the steps that the host would take next
 	Problems []string               `json:"problems,omitempty"`
 }
 

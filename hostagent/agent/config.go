@@ -25,38 +25,42 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Config says what host this is and what it works with.
+// Config describes a host and the components that its agent uses.
 type Config struct {
 	HostID, Name, Zone, Region, Arch, Version string
 
 	VCPUs     int
 	MemoryMiB int64
-	Topology  topology.Host // its dedicated cores and huge pages are included in VCPUs and MemoryMiB
-	HostRun   func() string // names the host's run, which ends with a reboot or a power cut; nil: this machine's
+	// Topology describes the host's NUMA nodes. Its dedicated cores and huge pages are included in VCPUs and MemoryMiB.
+	Topology topology.Host
+	// HostRun returns an ID of the host's current run, which ends with a reboot or a power cut. If it is nil,
+	// boot.HostRun is used.
+	HostRun func() string
 
 	DataDir, RunDir, Prefix string
-	// Keys seal guests' user data in the agent's files; nil leaves it readable.
+	// Keys seals guests' user data in the agent's files. If it is nil, user data is stored unencrypted.
 	Keys assigned.Keys
 	hostnet.Settings
 
-	// Resync is how often all boots are looked at without a hint; 0 is 10 seconds.
+	// Resync is how often all boots are reconciled without a hint. Zero means 10 seconds.
 	Resync time.Duration
 
 	HypervisorName string // libvirt or sim
 	Hypervisor     hypervisor.Hypervisor
 	Accel          hypervisor.Accel
-	// CPU names the processor, if guests see it as it is: they move to hosts with the same.
+	// CPU names the host's processor if guests see it unchanged. Such guests can migrate only to hosts with the same
+	// processor.
 	CPU string
 
-	// Devices is the hardware that guests can be given; nil: the host reports none.
+	// Devices lists the hardware that can be passed through to guests. If it is nil, the host reports no devices.
 	Devices hostdev.Source
 
-	// Alone says that the host is there for who tries the API, and not for what it does: it needs to know
-	// nothing of others' interfaces, and reports where a boot has come to, not each step on the way.
-	Alone bool
+	// APIOnly means that the host is simulated only so that users can try the API. Such a host receives no interfaces of
+	// other hosts, and reports only the state that a boot reaches, not each step.
+	APIOnly bool
 
-	// Images and Kernel are nil on a simulated host: it has no disks and no network. What it
-	// remembers is on Disk; nil there: one in DataDir.
+	// Images and Kernel are nil on a simulated host, which has no real disks and no network. A simulated host stores
+	// its state on Disk. If Disk is also nil, the agent opens a simulated disk in DataDir.
 	Images *imagestore.Store
 	Kernel *kernel.Kernel
 	Disk   *simdisk.Disk
@@ -66,49 +70,52 @@ type Config struct {
 	// Repository is where snapshots are kept: a folder's path, or a bucket's URL.
 	Repository string
 
-	// Blocks serves snapshots to guests that use volumes before all of them is here; nil: all of a snapshot comes first.
+	// Blocks serves snapshots to guests whose volumes are still loading. If it is nil, a snapshot is copied in full
+	// before a guest uses the volume.
 	Blocks BlockServer
-	// Disks reads volumes and serves snapshots; nil is snapshot.NBD.
+	// Disks reads volumes and serves snapshots. If it is nil, snapshot.NBD is used.
 	Disks snapshot.Disks
-	// FirmwareRoot is the file system that has the UEFI firmware; empty is the real one.
+	// FirmwareRoot is the root of the file system that contains the UEFI firmware. Empty means the host's real root.
 	FirmwareRoot string
-	// VolumesAtOnce says that new volumes are used before all of their snapshot is here.
+	// VolumesAtOnce lets guests use a new volume while it is still loading from its snapshot.
 	VolumesAtOnce bool
-	// GuestMetrics says that what guests use is measured, and sent to the servers.
+	// GuestMetrics enables measuring the guests' resource usage and sending it to the servers.
 	GuestMetrics bool
 
-	// Storage names what Images is on, if other hosts have it too.
+	// Storage names the shared storage that Images is on. It is empty for local storage.
 	Storage string
-	// Guardian is where the guardian of this host listens; empty without one.
+	// Guardian is the folder through which the agent communicates with this host's guardian. It is empty if the host
+	// has no guardian.
 	Guardian guardian.Folder
-	// DomainName is how the guardian knows an instance's process; not nil with Guardian.
+	// DomainName returns the libvirt domain name by which the guardian finds an instance's process. It must be set if
+	// Guardian is set.
 	DomainName func(instance string) string
 	// Processes finds running guests while the hypervisor does not answer. It may be nil, and needs DomainName.
 	Processes guardian.Processes
 
-	// Servers returns the addresses of servers that are known, in any order. Nil: there is
-	// one, which needs no address.
+	// Servers returns the addresses of the known servers, in any order. If it is nil, there is a single server that
+	// needs no address.
 	Servers func() []string
 	// Dial opens a connection to the server at an address.
 	Dial func(server string) (*grpc.ClientConn, error)
-	// Found is called with who the servers are, and who was removed. Nil drops it.
+	// Found is called with the list of servers and of removed members. It may be nil.
 	Found func(*agentpb.Servers)
-	// Removed returns what the operator can do if an error of a server says that this host was
-	// removed from the cluster, and nothing for other errors. Nil: no server says so.
+	// Removed returns advice for the operator if a server's error means that this host was removed from the cluster,
+	// and "" for other errors. If it is nil, no error is treated as a removal.
 	Removed func(error) string
-	// FetchImage reads an image that is not on this host; nil if there is no other place.
+	// FetchImage downloads an image that is not on this host. It is nil if there is no other source of images.
 	FetchImage func(ctx context.Context, digest string) (io.ReadCloser, error)
 	// OpenUpload reads a file that a server received from the web console.
 	OpenUpload func(ctx context.Context, id string) (io.ReadCloser, error)
 	// Scratch is where a simulated host examines uploads and imports with a checksum. If it is nil, the host accepts them unread.
 	Scratch *imagestore.Store
-	// Peers reach other hosts' agents, with Migration where others reach this one's. Nil
-	// without: no guest moves from here, nor to here.
+	// Peers connects to other hosts' agents, and Migration is the address at which those agents reach this agent. If
+	// Peers is nil, no guest migrates to or from this host.
 	Peers     migrate.Peers
 	Migration string
-	// Diagnose returns what `mica doctor` finds on this host; nil on a simulated one.
+	// Diagnose returns the results of the checks of `mica doctor` on this host. It is nil on a simulated host.
 	Diagnose func(context.Context) []doctor.Check
-	// Metrics is where the host's counters go; nil drops them.
+	// Metrics is the registry for the host's counters. If it is nil, they are discarded.
 	Metrics prometheus.Registerer
 	Log     *slog.Logger
 }

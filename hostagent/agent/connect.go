@@ -19,13 +19,13 @@ import (
 )
 
 const (
-	// nextAfter is how long one server may think before another is asked as well.
+	// nextAfter is how long the agent waits for a server's reply before it also contacts another server.
 	nextAfter = 250 * time.Millisecond
-	// answerLimit bounds a server's first answer: to connect, and to wait for an election.
+	// answerLimit is the timeout for a server's first reply, including the time to connect and to wait for an election.
 	answerLimit = 6 * time.Second
 )
 
-// whenRemoved is how long a host that was removed waits before it asks again.
+// whenRemoved is the longest time that a removed host waits before it tries to connect again.
 const whenRemoved = 2 * time.Minute
 
 // link is a session that a server has welcomed.
@@ -33,7 +33,7 @@ type link struct {
 	server string
 	conn   *grpc.ClientConn
 	stream agentpb.Control_SessionClient
-	beat   time.Duration // between two heartbeats
+	beat   time.Duration // the heartbeat interval
 	cancel func()
 }
 
@@ -43,7 +43,7 @@ func (l *link) close() {
 	_ = l.conn.Close()
 }
 
-// find asks servers, but those named, until one welcomes this host; nil when ctx ends first.
+// find contacts the servers, except those in but, until one welcomes this host. It returns nil if ctx ends first.
 func (a *Agent) find(ctx context.Context, but ...string) *link {
 	for from := time.Now(); ctx.Err() == nil; {
 		l, err := a.seek(ctx, but)
@@ -63,8 +63,8 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 	return nil
 }
 
-// refused says why no server takes this host, and returns how long to wait. That the host was
-// removed is said once: it stays so.
+// refused logs why no server accepts this host, and returns how long to wait. A removal is permanent, so it is logged
+// only once.
 func (a *Agent) refused(err error, away time.Duration) time.Duration {
 	if a.cfg.Removed != nil {
 		if advice := a.cfg.Removed(err); advice != "" {
@@ -80,23 +80,23 @@ func (a *Agent) refused(err error, away time.Duration) time.Duration {
 	return pause
 }
 
-// pauseAfter grows with the time that there was no server: that one is there again is noticed
-// late by a small part of the time that it was away. Not by all hosts at once.
+// pauseAfter returns the retry delay after the servers have been unreachable for the duration away. The delay is a
+// small fraction of that duration, and has jitter so that hosts do not all retry at once.
 func pauseAfter(away time.Duration) time.Duration {
 	p := min(max(away/8, 100*time.Millisecond), 5*time.Second)
 	return p/2 + rand.N(p/2)
 }
 
-// told is what a server said first: a welcome, or who leads, or nothing.
+// told is a server's first reply: a welcome, the leader's address, or an error.
 type told struct {
 	server, leader string
 	link           *link
 	err            error
 }
 
-// seek opens a session with the server that leads. It asks one, another whenever nobody
-// answers for a moment, and whom they name at once; the first welcome counts. Only a server
-// that has just shown that it leads gives one.
+// seek opens a session with the leader. It contacts one server, adds another whenever nextAfter passes without a reply,
+// and follows redirects immediately. The first welcome wins. A server sends a welcome only after it has confirmed that
+// it is the leader.
 func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -155,7 +155,7 @@ func (a *Agent) seek(ctx context.Context, but []string) (*link, error) {
 	return nil, failed
 }
 
-// hello says to a server who we are.
+// hello connects to a server, sends this host's Hello, and returns the outcome.
 func (a *Agent) hello(ctx context.Context, server string) told {
 	t := told{server: server}
 	conn, err := a.cfg.Dial(server)
@@ -211,7 +211,7 @@ func (a *Agent) greet(ctx context.Context, l *link) (first *agentpb.ToAgent, err
 		HostId: c.HostID, Name: c.Name, Zone: c.Zone, Region: c.Region, Arch: c.Arch, Vcpus: int32(c.VCPUs), MemoryMib: c.MemoryMiB,
 		Hypervisor: c.HypervisorName, Accel: string(c.Accel), Version: c.Version, Storage: c.Storage, Underlay: c.underlay(), Migration: c.migration(),
 		TunnelPort: int32(c.TunnelPort), Addresses: c.addresses(),
-		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.Alone, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
+		Parts: true, Disks: boot.MaxDisks, Flat: true, Alone: c.APIOnly, Transfers: true, History: a.set.History(), Rejoined: a.toldToFollow(),
 		Features: append([]string{"guest-agent", "guest-peripherals", "instance-store", "lan", "saved-memory", "verified-imports", "vpc-endpoints"}, boot.HardwareFeatures(c.Accel)...),
 	}
 	hello.Features = append(append(hello.Features, "ova-disks"), windowsFeatures(c.Accel)...)

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 )
 
-// said returns the end of an instance's console, and when something was last said there.
-func (a *Agent) said(instance string) ([]byte, time.Time, error) {
+// consoleOutput returns the tail of an instance's console output, and the time of the last output.
+func (a *Agent) consoleOutput(instance string) ([]byte, time.Time, error) {
 	if a.cfg.Disk == nil {
 		return console.Tail(a.exec.ConsoleLog(instance))
 	}
@@ -20,7 +20,7 @@ func (a *Agent) said(instance string) ([]byte, time.Time, error) {
 	return f.Content[max(0, len(f.Content)-console.MaxTail):], f.Changed, nil
 }
 
-// lastSaid is the time alone, zero if nothing was ever said.
+// lastSaid returns the time of an instance's last console output, or zero if there was none.
 func (a *Agent) lastSaid(instance string) time.Time {
 	if a.cfg.Disk != nil {
 		f, _ := a.cfg.Disk.Read(simdisk.Consoles + instance)

@@ -14,8 +14,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// dataKeys are those of encrypted volumes and snapshots that this process was given. They are in its memory alone: after a
-// restart the servers are asked again.
+// dataKeys caches the keys of encrypted volumes and snapshots that this process has received. They are kept only in
+// memory, so the agent requests them again after a restart.
 type dataKeys struct {
 	mu   sync.Mutex
 	have map[string][]byte
@@ -38,11 +38,11 @@ func (k *dataKeys) put(id string, key []byte) {
 	}
 }
 
-// errKeyGone says that nobody can read something any more.
+// errKeyGone means that a volume or snapshot can never be read again, because its KMS key was deleted.
 var errKeyGone = errors.New("its KMS key was deleted")
 
-// dataKey asks the servers for the key of a volume or a snapshot. They refuse it while its KMS key cannot be used. What was
-// given before counts only while no server answers.
+// dataKey asks the servers for the key of a volume or a snapshot. They refuse while its KMS key is unusable. A cached
+// key is used only if no server answers, or for a kept guest that the servers do not know.
 func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 	err := errNoServer
 	if conn := a.control.Load(); conn != nil {
@@ -73,7 +73,7 @@ func (a *Agent) dataKey(ctx context.Context, id string) ([]byte, error) {
 	return nil, errors.Join(boot.ErrNotYet, fmt.Errorf("data key of %s: %w", id, err))
 }
 
-// passphrase returns that of a volume's file, empty if it is not encrypted.
+// passphrase returns the passphrase of a volume's file, or "" if the volume is not encrypted.
 func (a *Agent) passphrase(ctx context.Context, want *agentpb.Volume) (hypervisor.Passphrase, error) {
 	if !want.GetEncrypted() || a.cfg.Images == nil {
 		return "", nil
@@ -82,7 +82,8 @@ func (a *Agent) passphrase(ctx context.Context, want *agentpb.Volume) (hyperviso
 	return hypervisor.Passphrase(key), err
 }
 
-// lineKey returns what a snapshot's blocks are sealed with: said is what the assignment has.
+// lineKey returns the key that seals a snapshot's blocks. said is the key from the assignment. If it is empty, the key
+// is requested from the servers.
 func (a *Agent) lineKey(ctx context.Context, snapshot string, said []byte) ([]byte, error) {
 	if len(said) > 0 {
 		return said, nil

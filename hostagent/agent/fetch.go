@@ -11,34 +11,34 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 )
 
-// fetchPatience is for how long an image may fail to come before its boots are given up
-// here: another host may have it, or reach who has.
+// fetchPatience is how long an image's download may keep failing before its boots fail on this host. Another host may
+// have the image, or may be able to download it.
 const fetchPatience = 2 * time.Minute
 
-// nowherePatience is the same for an image that all servers say they lack. A server may have
-// just begun.
+// nowherePatience is like fetchPatience, for an image that all servers report as missing. A server may have only just
+// started.
 const nowherePatience = 10 * time.Second
 
-// fetches are images and volumes on their way here: one at a time for all that wait for it, and
-// for as long as it takes, which may be longer than a boot's step.
+// fetches tracks the images and volumes that are being copied to this host. All callers that wait for one item share
+// one fetch, which has no time limit and may outlast a boot's step.
 type fetches struct {
-	ctx     context.Context // of the agent
+	ctx     context.Context // the agent's context
 	running sync.WaitGroup
 
 	mu  sync.Mutex
 	all map[string]*fetch // by digest, or by volume and move
 }
 
-// fetch is the latest attempt.
+// fetch is the latest attempt to fetch an item.
 type fetch struct {
-	done  chan struct{} // closed at its end
+	done  chan struct{} // closed when the attempt ends
 	err   error
-	since time.Time // when the first of all attempts that failed in a row did
+	since time.Time // when the first of the consecutive failures occurred
 }
 
 func (f *fetches) begin(ctx context.Context) { f.ctx, f.all = ctx, map[string]*fetch{} }
 
-// image waits for an image to be here. It is boot.ErrNotYet when ctx ends before that.
+// image waits until an image is on this host. It returns boot.ErrNotYet if ctx ends first.
 func (f *fetches) image(ctx context.Context, digest string, get func(context.Context, string) error) error {
 	now := f.wait(ctx, digest, get)
 	if now == nil {
@@ -55,7 +55,7 @@ func (f *fetches) image(ctx context.Context, digest string, get func(context.Con
 	return now.err
 }
 
-// wait returns an attempt that is over; nil if ctx ends before that.
+// wait starts or joins a fetch, and returns the finished attempt. It returns nil if ctx ends first.
 func (f *fetches) wait(ctx context.Context, digest string, get func(context.Context, string) error) *fetch {
 	f.mu.Lock()
 	now := f.all[digest]
@@ -76,7 +76,7 @@ func (f *fetches) wait(ctx context.Context, digest string, get func(context.Cont
 	return now
 }
 
-// problem returns why an image has not come, if the latest attempt failed.
+// problem returns the error of the latest attempt to fetch an image, if that attempt failed.
 func (f *fetches) problem(digest string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()

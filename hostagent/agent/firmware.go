@@ -16,9 +16,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// firmware returns what guests can have here beside a BIOS.
+// firmware returns the firmware features that this host offers to guests, other than a BIOS.
 func (a *Agent) firmware() []string {
-	if a.cfg.Images == nil { // simulated guests start by anything
+	if a.cfg.Images == nil { // simulated guests boot with any firmware
 		return []string{firmware.SecureBoot, firmware.TPM, firmware.UEFI, firmware.Variables}
 	}
 	return a.builds.Kinds()
@@ -44,7 +44,7 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	if err != nil {
 		return nil, err
 	}
-	// The variables may have begun on another host, or with another version of the package.
+	// The variable store may have been created on another host, or with another version of the package.
 	at := slices.IndexFunc(builds, func(f firmware.Build) bool { return f.Size == size })
 	if at < 0 {
 		return nil, noFirmware(fmt.Sprintf("%s has %d bytes, and no installed UEFI firmware uses a variable store of that size", path, size))
@@ -64,7 +64,8 @@ func (v localVolumes) UEFI(ctx context.Context, b *agentpb.Boot) (*hypervisor.UE
 	return out, err
 }
 
-// variables makes those that a guest begins with: the firmware's own, or what the image brings.
+// variables creates a guest's initial UEFI variable store from the variables in its snapshot, the image's variables, or
+// the firmware's defaults.
 func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []firmware.Build) (path string, size int64, err error) {
 	if found, err := v.a.snapshots.takeVariables(ctx, v.a.set.Volume(b.GetRootVolume())); err != nil {
 		return "", 0, err
@@ -89,7 +90,7 @@ func (v localVolumes) variables(ctx context.Context, b *agentpb.Boot, builds []f
 	return path, size, err
 }
 
-// begin makes a file like a firmware's own, with other variables.
+// begin writes a temporary copy of a firmware's variable store that contains the given variables instead.
 func begin(template string, all []uefivars.Variable) (path string, err error) {
 	flash, err := os.ReadFile(template)
 	if err == nil {
@@ -116,10 +117,10 @@ func hasPlatformKey(path string) bool {
 	return err == nil && uefivars.HasPlatformKey(all)
 }
 
-// errNoVariables is for whoever asks for those of a guest that starts by a BIOS, or never did.
+// errNoVariables is returned for a guest that boots with a BIOS, or has never booted.
 var errNoVariables = errors.New("the guest has no UEFI variables")
 
-// readVariables returns those of an instance's firmware as they are now, in EC2's form.
+// readVariables returns an instance's current UEFI variables, in EC2's format.
 func (a *Agent) readVariables(instance string) ([]byte, error) {
 	volume := a.exec.Root(instance)
 	if volume == "" {
@@ -166,7 +167,7 @@ func noFirmware(why string) error {
 	return &boot.Failure{Code: "Server.InternalError", Message: "the guest cannot be started on this host: " + why}
 }
 
-// UEFI implements boot.Volumes. The file goes with the volume's, as a real one does.
+// UEFI implements boot.Volumes. Like a real variable store, the file is deleted together with the volume.
 func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, error) {
 	if len(b.GetFirmware()) == 0 {
 		return nil, nil
@@ -181,5 +182,5 @@ func (v simVolumes) UEFI(_ context.Context, b *agentpb.Boot) (*hypervisor.UEFI, 
 	return &hypervisor.UEFI{Variables: path}, os.WriteFile(path, b.GetUefiData(), 0o600)
 }
 
-// simVariables is what the names of files end in that belong to simulated volumes.
+// simVariables is the file name suffix of a simulated volume's UEFI variables.
 const simVariables = ".vars"

@@ -94,7 +94,8 @@ func (s *snapshots) inheritedVariables(ctx context.Context, want *agentpb.Volume
 		return nil, err
 	}
 
-	secure := want.SecureBoot || slices.Contains(s.a.set.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot) // older servers say only the latter
+	// Older servers set Secure Boot only in the boot's firmware list.
+	secure := want.SecureBoot || slices.Contains(s.a.set.Boot(want.InstanceId).GetFirmware(), firmware.SecureBoot)
 	flash := files[imagestore.FileVariables]
 	all, err := uefivars.ReadFlash(flash)
 	fits := err == nil && slices.ContainsFunc(s.a.builds.Builds(secure), func(f firmware.Build) bool { return f.Size == int64(len(flash)) })

@@ -11,11 +11,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// followFile in the agent's folder says that the next server is believed, whatever it knows.
+// followFile is a marker in the agent's folder. It makes the agent accept the next server, whatever that server's
+// state.
 const followFile = "follow"
 
-// Follow has the host of a data directory believe the next server that welcomes it, whatever
-// that knows. It may be called while the host's agent runs.
+// Follow makes the host with the given data directory accept the next server that welcomes it, even if that server has
+// an older or different state. It may be called while the host's agent runs.
 func Follow(dataDir string) error {
 	dir := filepath.Join(dataDir, "agent")
 	if err := os.MkdirAll(dir, 0o711); err != nil {
@@ -37,7 +38,7 @@ func (a *Agent) trusts(h *agentpb.History) error {
 	err := a.set.Knows(h)
 	path := a.followPath()
 	if err == nil {
-		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) { // it was for this one
+		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) { // it applied to this server
 			return err
 		}
 		return nil

@@ -19,30 +19,30 @@ import (
 const (
 	lookEvery     = 10 * time.Second
 	machinesEvery = 10 * time.Minute
-	// folderNeeds is what the data folder must have left for a boot to begin: its assignment,
-	// its record and its console are written there.
+	// folderNeeds is the free space that the data folder needs for a boot to start. The boot's assignment, record and
+	// console log are written there.
 	folderNeeds = 64 // MiB
-	// hypervisorPatience is how long the hypervisor may be away before boots are to go
-	// elsewhere: a restart of libvirtd takes seconds.
+	// hypervisorPatience is how long the hypervisor may be unavailable before the host reports itself as unready, so
+	// that boots go to other hosts. A restart of libvirtd takes seconds.
 	hypervisorPatience = 30 * time.Second
 )
 
-// hostStatus is what a look at the host goes by.
+// hostStatus holds the inputs for the host's status report.
 type hostStatus struct {
 	wake       chan struct{}
 	processor  atomic.Pointer[agentpb.Processor] // written by watchProcessor
 	failedLANs atomic.Pointer[[]string]          // sorted IDs, written by checkLANs
 
 	mu   sync.Mutex
-	away time.Time // since when the hypervisor is; zero: it is not
+	away time.Time // when the hypervisor became unavailable; zero while it is available
 	why  error
 
-	// Of the one who looks.
+	// Only the goroutine of watchHost uses these fields.
 	machines []string
 	asked    time.Time
 }
 
-// hint has the host looked at soon.
+// hint requests a new check of the host's status.
 func (s *hostStatus) hint() {
 	select {
 	case s.wake <- struct{}{}:
@@ -50,7 +50,7 @@ func (s *hostStatus) hint() {
 	}
 }
 
-// hypervisor takes the outcome of a call.
+// hypervisor records the result of a call to the hypervisor.
 func (s *hostStatus) hypervisor(err error, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -72,7 +72,7 @@ func (s *hostStatus) hypervisorUp() float64 {
 	return 0
 }
 
-// unready says why no guest can begin here for want of a hypervisor, or nothing.
+// unready returns the hypervisor's error if it has been unavailable for hypervisorPatience, or else "".
 func (s *hostStatus) unready(now time.Time) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -82,7 +82,7 @@ func (s *hostStatus) unready(now time.Time) string {
 	return s.why.Error()
 }
 
-// watchHost tells the servers what this host has to give, until ctx ends.
+// watchHost reports this host's status and resources to the servers until ctx ends.
 func (a *Agent) watchHost(ctx context.Context) {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
@@ -112,14 +112,15 @@ func (a *Agent) lookAtHost(ctx context.Context) *agentpb.HostStatus {
 	} else if err == nil {
 		a.reserve.refill(free)
 	}
-	if size, free, err := space(a.cfg.Images.Dir()); err == nil && !a.cfg.Images.HasCeph() { // the folder's room says nothing of a pool's
+	// The folder's free space says nothing about a Ceph pool.
+	if size, free, err := space(a.cfg.Images.Dir()); err == nil && !a.cfg.Images.HasCeph() {
 		s.DiskMib, s.FreeMib, s.GrowthMib = size, free, a.growth()
 	}
 	return s
 }
 
-// machines returns the hypervisor's machine types, nil if it does not say. They change with
-// its packages.
+// machines returns the hypervisor's machine types, or nil if it does not report them. They change when its packages are
+// upgraded.
 func (a *Agent) machines(ctx context.Context) []string {
 	m, ok := a.cfg.Hypervisor.(hypervisor.Machiner)
 	if !ok {
@@ -133,7 +134,7 @@ func (a *Agent) machines(ctx context.Context) []string {
 	return a.status.machines
 }
 
-// space returns how large the file system of a folder is and what is free, in MiB.
+// space returns the size and the free space of a folder's file system, in MiB.
 func space(dir string) (size, free int64, err error) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {
@@ -158,8 +159,8 @@ func (a *Agent) growth() (mib int64) {
 	return mib
 }
 
-// matters reports whether the servers are to hear of a change: what is free changes all the
-// time, and each word is written to their log.
+// matters reports whether a change of the status is worth reporting. Free space changes constantly, and each report is
+// written to the Raft log.
 func matters(old, now *agentpb.HostStatus) bool {
 	if old == nil || old.Unready != now.Unready || old.Cpu != now.Cpu || old.Repository != now.Repository || old.RepositoryPlace != now.RepositoryPlace || old.DiskMib != now.DiskMib || !slices.Equal(old.Machines, now.Machines) || !slices.Equal(old.Firmware, now.Firmware) {
 		return true

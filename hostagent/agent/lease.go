@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// guarding is boot.Guardian over the folder that the guardian looks at.
+// guarding implements boot.Guardian with the folder that the guardian watches.
 type guarding struct {
 	guardian.Folder
 	domain func(instance string) string
@@ -25,16 +25,16 @@ func (g guarding) Ended(instance string, epoch int64) bool {
 	return err == nil && e.Epoch == epoch
 }
 
-// hostLease has the times of heartbeats that ask for the host's lease.
+// hostLease tracks when the heartbeats that request the host's lease were sent.
 type hostLease struct {
 	mu   sync.Mutex
 	last uint64
-	sent map[uint64]time.Duration // by number, of guardian.Now's clock
-	// answered is called when an answer comes; nil: nobody waits for one.
+	sent map[uint64]time.Duration // by heartbeat number, on the clock of guardian.Now
+	// answered is called when a lease arrives. It is nil if nothing is waiting for a lease.
 	answered func()
 }
 
-// heartbeat makes the next heartbeat. It asks for a lease if this host has a guardian.
+// heartbeat builds the next heartbeat. It requests a lease if this host has a guardian and shared storage.
 func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	if a.cfg.Guardian == "" || a.cfg.Storage == "" {
 		return &agentpb.Heartbeat{}
@@ -47,15 +47,14 @@ func (a *Agent) heartbeat() *agentpb.Heartbeat {
 	return &agentpb.Heartbeat{Number: l.last}
 }
 
-// reset forgets the heartbeats of the session before.
+// reset forgets the heartbeats of the previous session.
 func (l *hostLease) reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.sent = map[uint64]time.Duration{}
 }
 
-// silence is how long the oldest heartbeat without an answer has waited for it; zero if
-// there is none.
+// silence returns how long the oldest unanswered heartbeat has been waiting, or zero if all were answered.
 func (l *hostLease) silence() (longest time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -73,7 +72,7 @@ func (l *hostLease) whenAnswered(fn func()) {
 	l.answered = fn
 }
 
-// leased extends the lease by the answer to a heartbeat.
+// leased extends the host's lease when a server has answered a heartbeat.
 func (a *Agent) leased(in *agentpb.Lease) {
 	a.lease.mu.Lock()
 	sent, ok := a.lease.sent[in.Number]
@@ -89,7 +88,7 @@ func (a *Agent) leased(in *agentpb.Lease) {
 		answered()
 	}
 	if !ok {
-		return // of a session before
+		return // it belongs to a previous session
 	}
 	until := sent + time.Duration(in.TtlMs)*time.Millisecond
 	if until <= a.cfg.Guardian.Until() {

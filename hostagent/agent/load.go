@@ -30,10 +30,10 @@ const (
 type loadHistory struct {
 	mu      sync.Mutex
 	last    hypervisor.LoadCounters
-	at      time.Time    // of last; zero before the first reading
+	at      time.Time    // when last was read; zero before the first reading
 	samples []loadSample // oldest first
 	guests  map[string]guestLoad
-	err     error // of the last reading
+	err     error // the error of the last reading
 }
 
 type loadSample struct {
@@ -41,7 +41,7 @@ type loadSample struct {
 	cpu, memory float32 // percent
 }
 
-// guestLoad is in processors.
+// guestLoad is a guest's load, measured in CPUs.
 type guestLoad struct{ busy, waiting float64 }
 
 // add records a reading. An error discards the history, because samples must not have gaps.
@@ -135,8 +135,8 @@ func (a *Agent) readLoad(c *agentpb.ReadLoad) ([]byte, error) {
 	return proto.Marshal(load)
 }
 
-// simulatedLoad begins the user data of a simulated guest that is busy: "#mica-sim-load cpu=90 memory=50" uses 90% of its
-// vCPUs and 50% of its memory. Other simulated guests use nothing.
+// simulatedLoad is the prefix of the user data of a busy simulated guest: "#mica-sim-load cpu=90 memory=50" uses 90% of
+// its vCPUs and 50% of its memory. Other simulated guests use nothing.
 const simulatedLoad = "#mica-sim-load"
 
 // simulatedGauge is the load of a simulated host: the sum of its running guests.

@@ -14,13 +14,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// memories are files of this host's image store, encrypted as their root volumes are.
+// memories stores guests' saved memory as files in this host's image store, encrypted like their root volumes.
 type memories struct {
 	a     *Agent
 	saver hypervisor.Saver
 }
 
-// Save implements boot.Memories. A snapshot that is being made ends first.
+// Save implements boot.Memories. It waits for any snapshot of the guest that is in progress.
 func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
 	passphrase, err := m.a.passphrase(ctx, m.a.set.Volume(b.RootVolume))
 	if err != nil {
@@ -63,7 +63,8 @@ func (m memories) Forget(b *agentpb.Boot) error {
 	return nil
 }
 
-// Woke implements boot.Memories: the guest's clock has stood still. That of a template asks for the time by itself.
+// Woke implements boot.Memories. It sets the guest's clock, which stood still while the guest was saved. A guest that
+// resumes from a template fetches the time itself.
 func (m memories) Woke(b *agentpb.Boot) {
 	if ids.Valid(ids.Template, b.Memory) {
 		return
@@ -71,7 +72,7 @@ func (m memories) Woke(b *agentpb.Boot) {
 	m.a.fetches.running.Go(func() {
 		ctx := m.a.fetches.ctx
 		var err error
-		for range 5 { // libvirt hears of the guest's agent a moment after the guest runs
+		for range 5 { // libvirt connects to the guest agent shortly after the guest resumes
 			if err = m.saver.SetClock(ctx, b.InstanceId, b.Epoch); err == nil {
 				return
 			}

@@ -20,18 +20,18 @@ import (
 )
 
 const (
-	// measureEvery is for processors. All else costs QEMU more, and is counted by the minute.
+	// measureEvery is the interval for CPU usage. The other counters cost QEMU more, and are read once a minute.
 	measureEvery = 10 * time.Second
-	// maxUnsent measurements wait for a server: an hour's of 200 guests.
+	// maxUnsent is how many measurements are buffered while no server is available: one hour's worth for 200 guests.
 	maxUnsent = 100_000
 	maxSent   = 5000 // in one message
-	// The same in bytes, for lines of consoles and flow logs.
+	// The same limits in bytes, for the lines of consoles and flow logs.
 	maxUnsentBytes, maxSentBytes = 64 << 20, 2 << 20
 )
 
 // meter turns counters into measurements.
 type meter struct {
-	last   map[[2]string]reading // by what is counted, and the counter's name
+	last   map[[2]string]reading // by resource and counter name
 	unsent []*agentpb.Measurement
 
 	began    time.Time
@@ -43,7 +43,8 @@ type reading struct {
 	at    time.Time
 }
 
-// grown returns by how much a counter has grown since it was last read, and in what time. Nothing is known of one that is new or began again.
+// grown returns how much a counter has grown since it was last read, and the time since that reading. known is false
+// for a counter that is new or was reset.
 func (m *meter) grown(of, name string, value uint64) (by float64, in time.Duration, known bool) {
 	last, known := m.last[[2]string{of, name}]
 	m.last[[2]string{of, name}] = reading{value, time.Now()}
@@ -59,14 +60,15 @@ func (m *meter) count(values map[string]float64, of string, counters map[string]
 	}
 }
 
-// share sets a value to the percentage of the time of a guest's processors by which a counter has grown.
+// share sets a value to the growth of a time counter, as a percentage of the time available to a guest's vCPUs.
 func (m *meter) share(values map[string]float64, b *agentpb.Boot, name string, spent time.Duration) {
 	if by, in, known := m.grown(b.InstanceId, name, uint64(spent)); known {
 		values[name] = percent(by / float64(in) / float64(b.Vcpus))
 	}
 }
 
-// percent has two decimals: more would be noise, which takes the most room.
+// percent converts a fraction to a percentage with two decimals. More digits would be noise, which takes the most
+// storage.
 func percent(share float64) float64 { return math.Round(min(max(share, 0), 1)*10000) / 100 }
 
 func (m *meter) add(of string, at time.Time, values map[string]float64) {
@@ -94,7 +96,7 @@ func (b *inbox) take() (all []*agentpb.Measurement) {
 	return all
 }
 
-// measure samples guests until ctx ends. A measurement has the time at which its period began.
+// measure samples guests until ctx ends. A measurement's timestamp is the start of its period.
 func (a *Agent) measure(ctx context.Context) {
 	h, ok := a.cfg.Hypervisor.(hypervisor.Meter)
 	if !ok || a.cfg.Kernel == nil || !a.cfg.GuestMetrics {
@@ -140,7 +142,7 @@ func (a *Agent) measure(ctx context.Context) {
 	}
 }
 
-// readConsoles takes the new lines of guests whose account has a log group for them.
+// readConsoles collects the new console lines of guests whose account has a log group for them.
 func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 	was := m.consoles
 	m.consoles = map[string]*console.Follower{}
@@ -151,7 +153,7 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 		path, f := a.exec.ConsoleLog(b.InstanceId), was[b.InstanceId]
 		if f == nil {
 			if f = new(console.Follower); was == nil && b.AcceptedUnixNano < m.began.UnixNano() {
-				f.SkipTo(path) // the agent before this one has sent the rest
+				f.SkipTo(path) // the previous agent process has sent the earlier lines
 			}
 		}
 		m.consoles[b.InstanceId] = f
@@ -161,7 +163,8 @@ func (a *Agent) readConsoles(m *meter, boots []*agentpb.Boot) {
 	}
 }
 
-// fitting returns how many measurements of a sequence fit into a number and a size, and at least one of any.
+// fitting returns how many measurements of a sequence fit within a count and a size in bytes. The first measurement
+// always fits.
 func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) {
 	for _, m := range all {
 		if bytes -= proto.Size(m); n == most || n > 0 && bytes < 0 {
@@ -172,7 +175,7 @@ func fitting(all iter.Seq2[int, *agentpb.Measurement], most, bytes int) (n int) 
 	return n
 }
 
-// measureMinute reads a guest's counters. Unless the minute is over it only notes where they stand.
+// measureMinute reads a guest's counters. If the minute is not over, it only records their values as a baseline.
 func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter, b *agentpb.Boot, minute time.Time, over bool) {
 	values := map[string]float64{}
 	for _, i := range b.Interfaces {
@@ -180,7 +183,7 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 			m.count(values, i.Id, map[string]uint64{"NetworkIn": t.BytesIn, "NetworkOut": t.BytesOut, "NetworkPacketsIn": t.PacketsIn, "NetworkPacketsOut": t.PacketsOut})
 		}
 	}
-	u, _ := h.Usage(ctx, b.InstanceId) // what is not known is left out
+	u, _ := h.Usage(ctx, b.InstanceId) // unknown values are left out
 	if u.Steal > 0 {
 		m.share(values, b, "CPUSteal", u.Steal)
 	}
@@ -208,7 +211,8 @@ func (a *Agent) measureMinute(ctx context.Context, h hypervisor.Meter, m *meter,
 	}
 }
 
-// sendMeasurements keeps what no server takes for the next time. Servers of older versions take none.
+// sendMeasurements sends the buffered measurements, and keeps those that no server accepts for the next attempt.
+// Servers of older releases accept none.
 func (a *Agent) sendMeasurements(ctx context.Context, m *meter) {
 	ctx, cancel := context.WithTimeout(ctx, measureEvery/2)
 	defer cancel()

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// takeGuests serves other hosts' agents until ctx ends.
+// takeGuests accepts incoming migrations and other requests from other hosts' agents until ctx ends.
 func (a *Agent) takeGuests(ctx context.Context) {
 	if a.mover == nil || a.cfg.Migration == "" {
 		return

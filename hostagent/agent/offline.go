@@ -50,7 +50,8 @@ func (a *Agent) serverAnswered() {
 	}
 }
 
-// selfContained reports whether only this host can have a boot's guest, and has all that the guest needs.
+// selfContained reports whether a boot's guest can run only on this host, and the host has everything that the guest
+// needs.
 func (a *Agent) selfContained(b *agentpb.Boot) bool {
 	if a.cfg.Images == nil || a.cfg.Storage != "" || b.Want != agentpb.Boot_WANT_RUNNING || b.From != nil || b.To != nil || b.Memory != "" {
 		return false

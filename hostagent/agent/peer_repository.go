@@ -24,7 +24,7 @@ func (s *snapshots) own(ctx context.Context, id string) (*repository.Repository,
 	return r, err
 }
 
-// shared returns what other hosts may read.
+// shared returns the blobs of the repository that other hosts may read.
 func (s *snapshots) shared(ctx context.Context, id string) (repository.Blobs, error) {
 	r, err := s.own(ctx, id)
 	if err != nil {

@@ -15,10 +15,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// probeTimeout bounds a probe, which no other change of the network can overtake.
+// probeTimeout limits a probe, which blocks all other changes to the network while it runs.
 const probeTimeout = 10 * time.Second
 
-// probe sends one packet in an interface's place and replies with what the kernel did.
+// probe sends one packet on behalf of an interface, and replies with what the kernel did with the packet.
 func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	p, err := probeOf(in)
 	if err != nil {
@@ -33,7 +33,8 @@ func (a *Agent) probe(ctx context.Context, in *agentpb.Probe) ([]byte, error) {
 	return proto.Marshal(probeResult(r))
 }
 
-// probeOf reads a command, which comes from a server but makes a packet of a guest's.
+// probeOf parses and validates a probe command. The command comes from a server, but the packet is sent as a guest's
+// packet.
 func probeOf(in *agentpb.Probe) (p probe.Packet, err error) {
 	p = probe.Packet{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), SourcePort: int(in.SourcePort), Port: int(in.Port), Others: in.Others}
 	if p.Source, err = probeAddress(in.Source); err != nil {
@@ -76,8 +77,8 @@ func probeResult(r probe.Result) *agentpb.ProbeResult {
 	return out
 }
 
-// end is one end of a packet, as people write it: "" if there is none, and without a port
-// of ICMP, which has none.
+// end formats a packet's source or destination for display. It returns "" for an invalid address, and omits the port
+// for ICMP, which has no ports.
 func end(a netip.AddrPort) string {
 	switch {
 	case !a.IsValid():

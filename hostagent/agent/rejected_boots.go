@@ -10,15 +10,15 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// refusals are boots that this host could not take on, because it could not write their
-// assignment down. Nothing of them is here; they are reported as failed, and stay so.
+// refusals are the boots that this host could not accept, because it could not save their assignments. The host has no
+// resources for them, and reports them as permanently failed.
 type refusals struct {
 	mu   sync.Mutex
 	seen map[string]*agentpb.BootStatus // by instance
 }
 
-// refuse reports the boots of an update that are new here as failed: a user who waits
-// should hear why now, and not when the launch has run out of time.
+// refuse reports the new boots of an update as failed, so that a waiting user learns the reason now and not when the
+// launch times out.
 func (a *Agent) refuse(u *agentpb.Update, why error) {
 	for _, item := range u.Put {
 		b := item.GetBoot()
@@ -26,7 +26,7 @@ func (a *Agent) refuse(u *agentpb.Update, why error) {
 			continue
 		}
 		if have := a.set.Boot(b.InstanceId); have != nil && have.Epoch >= b.Epoch || a.set.KeptBoot(b.InstanceId) != nil {
-			continue // taken on before: its assignment is on disk
+			continue // accepted earlier: its assignment is on disk
 		}
 		a.refusals.mu.Lock()
 		if a.refusals.seen == nil {

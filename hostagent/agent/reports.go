@@ -11,10 +11,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// reports holds the newest status of everything, and which of them the server has not
-// heard yet. Statuses are absolute, so that only the newest counts.
+// reports holds the latest status of every resource, and tracks which statuses the server has not received yet. A
+// status is a complete value, so only the latest matters.
 type reports struct {
-	wake chan struct{} // has a token when there may be something to take
+	wake chan struct{} // signaled when take may have something to return
 
 	mu        sync.Mutex
 	boots     map[string]*agentpb.BootStatus
@@ -24,7 +24,7 @@ type reports struct {
 	snaps     map[string]*agentpb.SnapshotStatus
 	templates map[string]*agentpb.TemplateStatus
 	kept      *agentpb.KeptGuests
-	host      *agentpb.HostStatus // nil until the first look
+	host      *agentpb.HostStatus // nil until the host's first check
 	dirty     map[string]bool
 }
 
@@ -41,7 +41,7 @@ func (r *reports) boot(s *agentpb.BootStatus) {
 	}
 }
 
-// forget drops what is known of an instance, when nothing of it is assigned any more.
+// forget drops the status of an instance that is no longer assigned.
 func (r *reports) forget(instance string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -65,15 +65,15 @@ func (r *reports) loaded(id string) bool {
 	return s != nil && s.State == agentpb.VolumeStatus_CREATED && !s.Loading && !s.Missing && s.Impaired == ""
 }
 
-// forgetVolume drops what is known of a volume when it is not assigned any more: one that comes back is
-// not said to be deleted.
+// forgetVolume drops the status of a volume that is no longer assigned, so that a volume that returns is not reported
+// as deleted.
 func (r *reports) forgetVolume(id string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.volumes, "volume/"+id)
 }
 
-// nat takes all that there is to say of NAT gateways; of others nothing is said any more.
+// nat replaces the statuses of all NAT gateways. Gateways that are not in the list are no longer reported.
 func (r *reports) nat(all []*agentpb.NATStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -88,7 +88,7 @@ func (r *reports) nat(all []*agentpb.NATStatus) {
 	}
 }
 
-// node takes what a load balancer's node has found; nil forgets it.
+// node records the status of a load balancer's node. A nil status deletes it.
 func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -100,7 +100,7 @@ func (r *reports) node(eni string, s *agentpb.NodeStatus) {
 	}
 }
 
-// snapshot takes how far one is.
+// snapshot records the status of a snapshot.
 func (r *reports) snapshot(s *agentpb.SnapshotStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -110,21 +110,21 @@ func (r *reports) snapshot(s *agentpb.SnapshotStatus) {
 	}
 }
 
-// snapshotState returns how far a snapshot was when it was last reported.
+// snapshotState returns the last reported state of a snapshot.
 func (r *reports) snapshotState(id string) agentpb.SnapshotStatus_State {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.snaps["snapshot/"+id].GetState()
 }
 
-// forgetSnapshots drops what is known of those that are not to be kept.
+// forgetSnapshots drops the statuses of the snapshots for which keep returns false.
 func (r *reports) forgetSnapshots(keep func(id string) bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	maps.DeleteFunc(r.snaps, func(_ string, s *agentpb.SnapshotStatus) bool { return !keep(s.Id) })
 }
 
-// template takes what became of one; nil forgets it.
+// template records the status of a template. A nil status deletes it.
 func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -136,7 +136,7 @@ func (r *reports) template(id string, s *agentpb.TemplateStatus) {
 	}
 }
 
-// keptGuests takes all guests that no server assigns to this host.
+// keptGuests records the list of guests on this host that no server assigns to it.
 func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -146,7 +146,7 @@ func (r *reports) keptGuests(all *agentpb.KeptGuests) {
 	}
 }
 
-// status takes what there is to say of the host itself, if it matters.
+// status records the host's own status, if it has changed enough to be reported.
 func (r *reports) status(s *agentpb.HostStatus) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -158,10 +158,10 @@ func (r *reports) status(s *agentpb.HostStatus) {
 
 const keptKey = "kept"
 
-// hostKey is the host's own among the keys of statuses.
+// hostKey is the key of the host's own status.
 const hostKey = "host"
 
-// reset makes everything unheard.
+// reset marks all statuses as unsent.
 func (r *reports) reset() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -190,7 +190,7 @@ func (r *reports) reset() {
 	r.kick()
 }
 
-// take returns what was not heard yet, or nil.
+// take returns a report with the unsent statuses, or nil if there are none.
 func (r *reports) take() *agentpb.Report {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -235,8 +235,7 @@ func (r *reports) kick() {
 	}
 }
 
-// phase returns how far a boot was when it was last reported, and before any report
-// PhaseAssigned.
+// phase returns the last reported phase of a boot, or PhaseAssigned before any report.
 func (r *reports) phase(instance string, epoch int64) int32 {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -23,7 +23,8 @@ type reserve struct {
 	mu   sync.Mutex
 }
 
-// refill restores the reserve if the disk has room. Where the file system cannot allocate ahead, there is no reserve.
+// refill restores the reserve if the disk has enough free space. There is no reserve on a file system that cannot
+// preallocate.
 func (r *reserve) refill(freeMiB int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -38,8 +39,8 @@ func (r *reserve) refill(freeMiB int64) {
 	}
 }
 
-// spend frees a step of the reserve if an error is that of a full disk, and reports whether to try again. Half of the reserve is
-// kept for work that makes room.
+// spend frees a step of the reserve if err means that the disk is full, and reports whether to try again. Half of the
+// reserve is kept for work that frees space.
 func (r *reserve) spend(err error, makesRoom bool) bool {
 	if full := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, imagestore.ErrNoSpace); !full || r.path == "" {
 		return false
@@ -53,7 +54,7 @@ func (r *reserve) spend(err error, makesRoom bool) bool {
 	return os.Truncate(r.path, info.Size()-reserveStep) == nil
 }
 
-// leaves reports whether a boot is to end or to move away.
+// leaves reports whether a boot must end or migrate away.
 func leaves(b *agentpb.Boot) bool {
 	return b.GetWant() != agentpb.Boot_WANT_RUNNING || b.GetTo() != nil || b == nil
 }

@@ -12,8 +12,8 @@ import (
 // restoreCache holds the blocks that are read ahead while a whole snapshot is read.
 const restoreCache = 64 << 20
 
-// fromSnapshot makes the file of a volume that is made of a snapshot, if it is not there. Where the volume may not be used before
-// all of it is here, that takes as long as the snapshot is large, and is boot.ErrNotYet until then.
+// fromSnapshot creates a volume's file from its snapshot, unless the file exists. If the volume may not be used while
+// it loads, the whole snapshot is copied first, and fromSnapshot returns boot.ErrNotYet until the copy is complete.
 func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) error {
 	if err := s.restoreFirmware(ctx, want); err != nil {
 		return err
@@ -32,7 +32,8 @@ func (s *snapshots) fromSnapshot(ctx context.Context, want *agentpb.Volume) erro
 	})
 }
 
-// restore fills a volume's file by way of a socket, as QEMU's own program writes it.
+// restore fills a volume's file from its snapshot. It serves the snapshot on an NBD socket, so that qemu-img writes the
+// file.
 func (s *snapshots) restore(ctx context.Context, want *agentpb.Volume, into imagestore.Driver) error {
 	spec, err := s.a.unlocked(ctx, want)
 	if err != nil {

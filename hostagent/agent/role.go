@@ -9,10 +9,10 @@ import (
 
 var errNoServer = errors.New("this host is not connected to a server")
 
-// leader implements hostnet.Servers by the agent's session.
+// leader implements hostnet.Servers with the agent's session.
 type leader struct{ *Agent }
 
-// Credentials asks the server for what an instance's guest has by its profile.
+// Credentials asks the server for the credentials of an instance's instance profile.
 func (a leader) Credentials(ctx context.Context, instance string) (*agentpb.RoleCredentials, error) {
 	conn := a.control.Load()
 	if conn == nil {
@@ -30,7 +30,7 @@ func (a leader) ConnectKeys(ctx context.Context, instance string) (*agentpb.Conn
 	return agentpb.NewControlClient(conn).ConnectKeys(ctx, &agentpb.ConnectKeysRequest{HostId: a.cfg.HostID, InstanceId: instance})
 }
 
-// Visit opens a guest's way to the API. It sets the visitor's HostId.
+// Visit opens a stream that forwards a guest's connection to the API. It sets the visitor's HostId.
 func (a leader) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Control_VisitClient, error) {
 	client, err := a.bulkClient()
 	if err != nil {
@@ -44,7 +44,7 @@ func (a leader) Visit(ctx context.Context, who *agentpb.Visitor) (agentpb.Contro
 	return stream, err
 }
 
-// Trust asks the server whom guests are to trust when they call the API.
+// Trust asks the server for the CA certificates that guests must trust when they call the API.
 func (a leader) Trust(ctx context.Context) ([]byte, error) {
 	conn := a.control.Load()
 	if conn == nil {

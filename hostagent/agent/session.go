@@ -13,8 +13,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// dial keeps a session with a server open until ctx ends. Losing it changes nothing that
-// runs: the agent goes on with the assignments it has.
+// dial keeps a session with a server open until ctx ends. Losing the session does not affect running guests, because
+// the agent continues with its saved assignments.
 func (a *Agent) dial(ctx context.Context) {
 	var next *link
 	for ctx.Err() == nil {
@@ -42,7 +42,7 @@ func (a *Agent) dial(ctx context.Context) {
 	}
 }
 
-// session speaks to a server until that breaks, or another has taken this host over.
+// session exchanges messages with a server until the stream fails, or another server has welcomed this host.
 func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -52,7 +52,7 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	bulk := &bulkLink{dial: func() (*grpc.ClientConn, error) { return a.cfg.Dial(l.server) }}
 	a.bulk.Store(bulk)
 	defer bulk.close()
-	a.reports.reset() // a new session hears everything
+	a.reports.reset() // a new session receives all statuses
 	a.lease.reset()
 	a.serverAnswered()
 	sent, found := make(chan error, 1), make(chan *link, 1)
@@ -73,10 +73,10 @@ func (a *Agent) session(ctx context.Context, l *link) (other *link, err error) {
 	return <-found, err
 }
 
-// elsewhere returns a session with another server when this one leaves heartbeats
-// unanswered and another leads, nil when ctx ends first. A server that is paused or cut off
-// keeps its connections, and a lease does not wait for that to show. One that is only slow
-// keeps its session: nobody else takes the host.
+// elsewhere returns a session with another server if the current server leaves heartbeats unanswered and the other
+// server is the leader. It returns nil if ctx ends first. A paused or partitioned server keeps its connections open,
+// and the lease would expire before they time out. A leader that is only slow keeps its session, because no other
+// server accepts the host.
 func (a *Agent) elsewhere(ctx context.Context, l *link) *link {
 	patience := max(l.beat*2/5, 50*time.Millisecond)
 	tick := time.NewTicker(patience / 4)
@@ -131,7 +131,7 @@ func (a *Agent) upward(ctx context.Context, stream agentpb.Control_SessionClient
 	}
 }
 
-// downward takes assignments and commands.
+// downward receives assignments and commands.
 func (a *Agent) downward(ctx context.Context, conn *grpc.ClientConn, stream agentpb.Control_SessionClient) error {
 	var parts gathered
 	for {
@@ -185,7 +185,7 @@ func (c *Config) underlay() string {
 	return c.Underlay.String()
 }
 
-// migration is where other hosts reach this one, as it is reported to the servers.
+// migration is the address at which other hosts reach this host, as it is reported to the servers.
 func (c *Config) migration() string {
 	if c.Peers == nil {
 		return ""

@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Users read and write snapshots block by block, by way of a host that reaches the repository.
+// Users read and write snapshots block by block, through a host that can access the repository.
 
 var errNoRepository = errors.New("this host has no snapshot repository")
 
-// writtenEvery is how often the servers hear that blocks of a snapshot come.
+// writtenEvery is how often the servers are told that a snapshot is still receiving blocks.
 const writtenEvery = 4 * time.Minute
 
 func (s *snapshots) putBlock(ctx context.Context, b *agentpb.PutBlock) error {
@@ -43,7 +43,7 @@ func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]by
 		return nil, errNoRepository
 	}
 	out, err := s.place.ListBlocks(ctx, l)
-	if s.maker == nil && errors.Is(err, repository.ErrNotFound) { // a simulated guest's volume has nothing
+	if s.maker == nil && errors.Is(err, repository.ErrNotFound) { // simulated volumes are empty
 		out, err = &agentpb.BlockList{Next: -1}, nil
 	}
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *snapshots) listBlocks(ctx context.Context, l *agentpb.ListBlocks) ([]by
 	return proto.Marshal(out)
 }
 
-// upload makes a snapshot of what users sent.
+// upload completes a snapshot from the blocks that the user uploaded.
 func (s *snapshots) upload(ctx context.Context, want *agentpb.Snapshot) (time.Duration, error) {
 	if s.place == nil {
 		return 0, errNoRepository
@@ -67,7 +67,7 @@ func (s *snapshots) upload(ctx context.Context, want *agentpb.Snapshot) (time.Du
 		s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Progress: int32(percent / 10 * 10), Begun: true})
 	}
 	stored, err := s.place.Finish(ctx, want, progress)
-	if s.maker == nil && want.Parent != "" && errors.Is(err, repository.ErrNotFound) { // a simulated guest's volume has nothing
+	if s.maker == nil && want.Parent != "" && errors.Is(err, repository.ErrNotFound) { // simulated volumes are empty
 		want.Parent = ""
 		stored, err = s.place.Finish(ctx, want, progress)
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// make makes a snapshot, and at the same moment all others that are wanted of the guest: a hypervisor shows one
-// moment of a guest at a time.
+// make creates a snapshot, together with the guest's other pending snapshots, because a hypervisor exposes only one
+// point-in-time view of a guest at a time.
 func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again time.Duration, err error) {
 	of := cmp.Or(s.a.set.Volume(want.VolumeId).GetInstanceId(), want.VolumeId)
 	if !s.take(of) {
@@ -60,7 +60,7 @@ func (s *snapshots) make(ctx context.Context, want *agentpb.Snapshot) (again tim
 	}
 	s.maker.Make(ctx, g, jobs)
 	s.maker.Make(reading, snapshot.Guest{}, files)
-	if again == 0 && s.a.reports.snapshotState(want.Id) == agentpb.SnapshotStatus_PENDING { // it was not among them
+	if again == 0 && s.a.reports.snapshotState(want.Id) == agentpb.SnapshotStatus_PENDING { // it was not in this batch
 		again = 50 * time.Millisecond
 	}
 	return again, nil
@@ -84,7 +84,8 @@ func (s *snapshots) free(of string, pause time.Duration) {
 	}
 }
 
-// guest finds the one that an instance has now. A positive again says that one is about to begin.
+// guest finds an instance's current guest. A positive again means that a guest is about to start, and is the delay
+// before the next attempt.
 func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.Guest, written bool, again time.Duration, err error) {
 	if instance == "" {
 		return found, false, 0, nil
@@ -95,7 +96,7 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 	}
 	for _, g := range guests {
 		if g.State == hypervisor.Paused && (s.a.set.Boot(instance).GetHibernate() || s.a.exec.Restoring(instance)) {
-			return found, false, 200 * time.Millisecond, nil // QEMU has let go of the disks, or has not taken them yet
+			return found, false, 200 * time.Millisecond, nil // QEMU has released the disks, or has not opened them yet
 		}
 		if g.State != hypervisor.Ended {
 			return snapshot.Guest{Instance: instance, Epoch: g.Epoch}, g.State != hypervisor.Paused, 0, nil
@@ -107,8 +108,9 @@ func (s *snapshots) guest(ctx context.Context, instance string) (found snapshot.
 	return found, false, 0, nil
 }
 
-// together returns snapshots that can be made of one moment: one a volume, and all or none of those that have to
-// be. Those that wait for their guest's reboot come after that.
+// together returns the snapshots that can be taken at one point in time: at most one for each volume, and all or none
+// of the snapshots that share a Moment. Snapshots that wait for their guest's reboot are left out until it has
+// rebooted.
 func (s *snapshots) together(ctx context.Context, of string, g snapshot.Guest) (out []*agentpb.Snapshot) {
 	var all []*agentpb.Snapshot
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) { all = append(all, i.GetSnapshot()) })
@@ -134,11 +136,11 @@ func (s *snapshots) together(ctx context.Context, of string, g snapshot.Guest) (
 	return out
 }
 
-// rebootLimit is how long a guest that is asked to reboot has for it, before a snapshot is made all the same.
+// rebootLimit is how long a guest may take for a requested reboot before the snapshot is taken anyway.
 const rebootLimit = 5 * time.Minute
 
-// rebooted reports whether a guest has rebooted since a moment was asked for. Its firmware runs then, and
-// its file systems are as it left them.
+// rebooted reports whether a guest has rebooted since the snapshots of a moment were requested. The guest is then in
+// its firmware, and its file systems are as it left them at shutdown.
 func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Guest) bool {
 	s.mu.Lock()
 	since, waits := s.asked[moment]
@@ -156,7 +158,7 @@ func (s *snapshots) rebooted(ctx context.Context, moment string, g snapshot.Gues
 
 var errNoVolume = errors.New("the volume's file is not on this host")
 
-// file finds a volume's file. A volume that never was in a guest gets it now.
+// file locates a volume's file. It creates the file of a volume that no guest has used yet.
 func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (at imagestore.Location, err error) {
 	want := s.a.set.Volume(volume)
 	v, err := s.a.cfg.Images.Volume(volume)
@@ -166,7 +168,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	if err == nil && v.Source != "" && want != nil {
 		if g == (snapshot.Guest{}) {
 			err = s.a.loading.ready(ctx, want)
-		} else if s.away(ctx) { // QEMU would stand still until what it reads of there has come
+		} else if s.away(ctx) { // QEMU would block on its reads from the repository
 			err = boot.ErrNotYet
 		}
 	}
@@ -194,7 +196,7 @@ func (s *snapshots) file(ctx context.Context, volume string, g snapshot.Guest) (
 	return v.Location, err
 }
 
-// away reports whether the repository is not in reach.
+// away reports whether the repository is unreachable.
 func (s *snapshots) away(ctx context.Context) bool {
 	r, err := s.place.Repository(ctx)
 	if err == nil {
@@ -203,8 +205,8 @@ func (s *snapshots) away(ctx context.Context) bool {
 	return errors.Is(err, repository.ErrAbsent)
 }
 
-// job is what the maker is to know of a snapshot. The servers write down how far it is, so that is said ten times
-// at most.
+// job builds the snapshot.Job for a snapshot. The servers store each progress report, so progress is reported at most
+// ten times.
 func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.Guest, at imagestore.Location, written bool, again *time.Duration) (*snapshot.Job, error) {
 	key, err := s.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
@@ -229,7 +231,7 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 		Begun: func() {
 			s.a.reports.snapshot(&agentpb.SnapshotStatus{Id: want.Id, Begun: true})
 			if g.Instance == "" {
-				return // its guest may begin before all of it was read
+				return // its guest may start before the whole volume was read
 			}
 			s.mu.Lock()
 			s.begun[want.Id] = true
@@ -250,10 +252,11 @@ func (s *snapshots) job(ctx context.Context, want *agentpb.Snapshot, g snapshot.
 	}, nil
 }
 
-// maxTries is how often a snapshot is begun again. Each time it has what was written since.
+// maxTries is the maximum number of attempts at a snapshot. Each attempt includes the data written since the previous
+// attempt.
 const maxTries = 5
 
-// ended reports how a snapshot went, and returns when it is to be tried again; 0: it is not.
+// ended reports the result of a snapshot to the servers, and returns the delay before a retry. Zero means no retry.
 func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored int64, err error) (again time.Duration) {
 	status := &agentpb.SnapshotStatus{Id: want.Id}
 	switch {
@@ -276,7 +279,7 @@ func (s *snapshots) ended(ctx context.Context, want *agentpb.Snapshot, stored in
 	return again
 }
 
-// removeFailed frees the blocks of a snapshot that is given up. What remains is removed when the snapshot is deleted.
+// removeFailed frees the blocks of a failed snapshot. Any remaining blocks are removed when the snapshot is deleted.
 func (s *snapshots) removeFailed(ctx context.Context, id string) {
 	// Without a server, this host cannot know that the snapshot was not handed to another host, which writes the same folder.
 	if s.place == nil || s.a.control.Load() == nil || s.a.set.Item("snapshot/"+id) == nil {
@@ -289,8 +292,9 @@ func (s *snapshots) removeFailed(ctx context.Context, id string) {
 	}
 }
 
-// final reports whether a snapshot is given up after an error. One whose guest ended meanwhile is made of what the disk has
-// now, and if the guest has written since, the next try says so. Those of several volumes at one moment have lost that.
+// final reports whether a snapshot fails permanently after an error. If the guest ended during the snapshot, the next
+// attempt uses the disk's current content, and fails if the guest has written to the disk since. A multi-volume
+// snapshot that had begun is not retried, because its common point in time is lost.
 func (s *snapshots) final(want *agentpb.Snapshot, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -308,7 +312,8 @@ var finalErrors = []error{
 	errNoVolume, snapshot.ErrTooLate,
 }
 
-// reading notes that volumes without a guest are read, and what ends that; nil: they are not any more.
+// reading records that the jobs' volumes are being read without a guest, and the function that cancels the reads. A nil
+// function records that the reads have ended.
 func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -319,8 +324,9 @@ func (s *snapshots) reading(jobs []*snapshot.Job, end context.CancelFunc) {
 	}
 }
 
-// reads reports whether a volume is read as a file. If its guest is to begin that ends: the guest is shown to the
-// snapshot before its first instruction. One that runs already gets the volume later.
+// reads reports whether a snapshot is reading a volume as a file. If the volume's guest is about to start, reads
+// cancels that read, and the snapshot is taken through the guest before its first instruction. A guest that is already
+// running gets the volume later.
 func (s *snapshots) reads(volume string) bool {
 	instance := s.a.set.Volume(volume).GetInstanceId()
 	b := s.a.set.Boot(instance)

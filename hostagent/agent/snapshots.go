@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,24 +20,25 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshots makes the snapshots that this host is to make, and removes what was deleted.
+// snapshots creates the snapshots that are assigned to this host, and removes the data of deleted snapshots.
 type snapshots struct {
 	a     *Agent
 	maker *snapshot.Maker  // nil on a simulated host
-	moves longlock.RWMutex // is held for writing while the repository moves
-	place *snapshot.Place  // of the repository; a simulated host has one for what users send
+	moves longlock.RWMutex // held for writing while the repository moves
+	place *snapshot.Place  // the repository's location; a simulated host has one for uploads
 	loop  *loop.Loop[string]
 
 	mu sync.Mutex
-	// begun are those whose moment is fixed: their guests may write.
+	// begun contains the snapshots whose point in time is fixed, so that their guests may write.
 	begun map[string]bool
-	// files are volumes without a guest that are being read, with what ends that.
+	// files maps each volume that is being read without a guest to the function that cancels the read.
 	files map[string]context.CancelFunc
 	tries map[string]int
-	asked map[string]time.Time // when those that wait for a reboot were first looked at
-	// busy are instances, and volumes without one, of which snapshots are made (zero), or not before a time.
+	asked map[string]time.Time // when each moment began to wait for its guest's reboot
+	// busy contains the instances and detached volumes that cannot start a new snapshot. The value is zero while a
+	// snapshot is in progress, and otherwise the earliest time for the next snapshot.
 	busy map[string]time.Time
-	// collected are lines as they were last collected.
+	// collected contains each line as it was at its last garbage collection.
 	collected map[string]*agentpb.Line
 }
 
@@ -70,7 +72,8 @@ func (s *snapshots) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// repository says which one this host reaches, and where it is or what is the matter.
+// repository returns the ID and the location of this host's repository. If the repository cannot be opened, id is empty
+// and place is the error message.
 func (s *snapshots) repository(ctx context.Context) (id, place string) {
 	if s.maker == nil {
 		return "simulated", "simulated"
@@ -84,7 +87,7 @@ func (s *snapshots) repository(ctx context.Context) (id, place string) {
 	return r.ID, r.String()
 }
 
-// wanted reports whether a snapshot of a volume is still to be made.
+// wanted reports whether a volume has a pending snapshot.
 func (s *snapshots) wanted(volume string) (wanted bool) {
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
 		x := i.GetSnapshot()
@@ -93,8 +96,8 @@ func (s *snapshots) wanted(volume string) (wanted bool) {
 	return wanted
 }
 
-// ready implements boot.Executor's: a snapshot that was asked for before a guest began has nothing of
-// what it writes.
+// ready implements boot.Executor.Ready. It delays a guest's start so that a snapshot that was requested before the
+// start contains none of the guest's writes.
 func (s *snapshots) ready(b *agentpb.Boot) error {
 	var waits error
 	s.a.set.Each("snapshot/", func(i *agentpb.Item) {
@@ -115,7 +118,7 @@ func hasVolume(b *agentpb.Boot, volume string) bool {
 	return b.GetRootVolume() == volume || slices.ContainsFunc(b.GetDisks(), func(d *agentpb.Disk) bool { return d.VolumeId == volume })
 }
 
-// forgetVolume drops what is remembered for a volume's next snapshot.
+// forgetVolume drops the data that is kept for a volume's next incremental snapshot.
 func (s *snapshots) forgetVolume(id string) error {
 	if s.maker == nil {
 		return nil
@@ -123,7 +126,7 @@ func (s *snapshots) forgetVolume(id string) error {
 	return s.maker.Forget(id)
 }
 
-// do makes one snapshot, or collects a line.
+// do creates one snapshot, or garbage-collects a line.
 func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 	s.moves.RLock()
 	defer s.moves.RUnlock()
@@ -139,7 +142,7 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 		s.mu.Lock()
 		delete(s.begun, id)
 		delete(s.tries, id)
-		delete(s.asked, id)
+		maps.DeleteFunc(s.asked, func(_ string, since time.Time) bool { return time.Since(since) > 2*rebootLimit })
 		s.mu.Unlock()
 		s.a.reports.forgetSnapshots(s.assigned)
 		return 0, nil
@@ -168,7 +171,7 @@ func (s *snapshots) do(ctx context.Context, key string) (time.Duration, error) {
 	return s.make(ctx, want)
 }
 
-// copy makes a snapshot of another one.
+// copy creates a snapshot as a copy of another snapshot.
 func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored int64, err error) {
 	key, err := s.a.lineKey(ctx, want.Id, want.Key)
 	if err != nil {
@@ -186,8 +189,8 @@ func (s *snapshots) copy(ctx context.Context, want *agentpb.Snapshot) (stored in
 	})
 }
 
-// collect removes what nobody has any more of a line. That takes a look at all of it, and is of use when an
-// heir is gone, or another snapshot is to go.
+// collect removes the blocks of a line that no snapshot needs any more. It has to scan the whole line, so it runs only
+// if an heir is gone or another snapshot was deleted since the last collection.
 func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 	s.a.reports.forgetSnapshots(s.assigned)
 	gone := l.Deleted
@@ -202,7 +205,7 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 		switch {
 		case err == nil:
 			gone, err = s.maker.Collect(ctx, l, key)
-		case errors.Is(err, errKeyGone): // then nobody can read the others of the line either
+		case errors.Is(err, errKeyGone): // the line's other snapshots are unreadable too
 			gone, err = l.Deleted, s.maker.Discard(ctx, l)
 		}
 		if errors.Is(err, repository.ErrStale) || errors.Is(err, repository.ErrReadOnly) || errors.Is(err, snapshot.ErrNotOwner) {
@@ -222,12 +225,12 @@ func (s *snapshots) collect(ctx context.Context, l *agentpb.Line) error {
 	return nil
 }
 
-// within reports whether all of some are among others.
+// within reports whether every element of some is in others.
 func within(some, others []string) bool {
 	return !slices.ContainsFunc(some, func(x string) bool { return !slices.Contains(others, x) })
 }
 
-// assigned reports whether there is something to do for a snapshot.
+// assigned reports whether this host has an assignment for a snapshot or an export.
 func (s *snapshots) assigned(id string) (is bool) {
 	if s.a.set.Item("snapshot/"+id) != nil || s.a.set.Item("export/"+id) != nil {
 		return true

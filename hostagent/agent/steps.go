@@ -13,11 +13,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// stepCloudInit is when the guest's console said that cloud-init has finished.
+// stepCloudInit is the step at which the guest's console showed that cloud-init has finished.
 const stepCloudInit = "cloud-init-finished"
 
-// steps are the moments of a boot's timeline that the guest itself marks: an address by
-// DHCP, a metadata token, its user data, cloud-init's end.
+// steps records the events of a boot's timeline that the guest itself triggers: a DHCP lease, a metadata token, a read
+// of its user data, and the end of cloud-init.
 type steps struct {
 	agent *Agent
 	mu    sync.Mutex
@@ -47,7 +47,7 @@ func (s *steps) of(instance string, epoch int64) []*agentpb.Step {
 	return s.seen[stepKey(instance, epoch)]
 }
 
-// forget drops an instance's steps, when nothing of it is left here.
+// forget drops the steps of an instance that no longer has any resources on this host.
 func (s *steps) forget(instance string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -83,8 +83,8 @@ func (s *steps) has(instance string, epoch int64, name string) bool {
 // 01:22:21 +0000. Datasource DataSourceEc2Local.  Up 120.21 seconds".
 var finished = regexp.MustCompile(`Cloud-init v\. \S+ finished at (\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4})\.`)
 
-// console looks for cloud-init's last line in a running guest's console, and for firmware that has
-// found nothing to start, the less often the longer the guest has run: many never say either.
+// console checks a running guest's console for cloud-init's last line, and for a firmware message that it found nothing
+// to boot. The checks become less frequent as the guest runs longer, because many guests never print either.
 func (a *Agent) console(ctx context.Context, instance string) (time.Duration, error) {
 	b := a.set.Boot(instance)
 	if b == nil || a.reports.phase(instance, b.Epoch) != boot.PhaseRunning {
@@ -103,14 +103,14 @@ func (a *Agent) console(ctx context.Context, instance string) (time.Duration, er
 	return min(max(time.Second, time.Since(time.Unix(0, b.AcceptedUnixNano))/8), 10*time.Minute), nil
 }
 
-// lookForCloudInit marks the step if the line is there and of this boot: the log keeps
-// the boots before.
+// lookForCloudInit records the step if the console has cloud-init's last line from this boot. The log also contains
+// earlier boots.
 func (a *Agent) lookForCloudInit(b *agentpb.Boot) {
 	if !a.steps.more(b.InstanceId) {
 		return
 	}
-	out, said, err := a.said(b.InstanceId)
-	if err != nil || said.UnixNano() < b.AcceptedUnixNano {
+	out, last, err := a.consoleOutput(b.InstanceId)
+	if err != nil || last.UnixNano() < b.AcceptedUnixNano {
 		return
 	}
 	all := finished.FindAllSubmatch(out, -1)

@@ -21,7 +21,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// What the image's agent for fast launches says on the serial console: early in the boot, and when the guest can be saved.
+// The messages that the image's fast launch agent prints on the serial console: one early in the boot, and one when the
+// guest can be saved.
 const (
 	templateBegun = "mica-fast-launch: preparing"
 	templateReady = "mica-fast-launch: ready"
@@ -29,18 +30,19 @@ const (
 
 const (
 	templateLimit = 10 * time.Minute // for a template's guest to boot
-	templatePause = time.Hour        // before one that failed is booted again
+	templatePause = time.Hour        // before a failed template is booted again
 )
 
 var errNoAgent = errors.New("the image lacks the fast launch agent (mica-fast-launch.service); images built by `mica image build debian` include it")
 
-// templates boots and saves the guests that fast launches continue from, one at a time. A template is a volume that no
-// instance has, with saved memory beside it. Its folder, with the console's log, is made first and removed last.
+// templates boots and saves the guests from which fast launches resume, one at a time. A template is a volume that
+// belongs to no instance, with a file of saved memory. Its folder, which contains the console log, is created first and
+// removed last.
 type templates struct {
 	a      *Agent
 	dir    string
 	loop   *loop.Loop[string]
-	failed map[string]time.Time // only the loop's one worker has it
+	failed map[string]time.Time // used only by the loop's single worker
 }
 
 func newTemplates(a *Agent) *templates {
@@ -55,19 +57,21 @@ func newTemplates(a *Agent) *templates {
 func (t *templates) keys() iter.Seq[string] {
 	var all []string
 	t.a.set.Each("template/", func(i *agentpb.Item) { all = append(all, i.GetTemplate().GetId()) })
-	here, _ := os.ReadDir(t.dir) // there is none before the first template
+	here, _ := os.ReadDir(t.dir) // the folder does not exist before the first template
 	for _, e := range here {
 		all = append(all, e.Name())
 	}
 	return slices.Values(all)
 }
 
-// volume names a template's disk. Hosts that share storage each have their own: their processors may differ.
+// volume returns the ID of a template's disk. Hosts that share storage each have their own disk, because their
+// processors may differ.
 func (t *templates) volume(id string) string {
 	return ids.Volume + "-" + fmt.Sprintf("%x", sha256.Sum256([]byte(t.a.cfg.HostID+id)))[:17]
 }
 
-// ready reports whether a template is saved, with the machine that the guest of b gets on this host now.
+// ready reports whether a template is saved, and has the virtual hardware that the guest of b would get on this host
+// now.
 func (t *templates) ready(id string, b *agentpb.Boot) bool {
 	has, _ := t.a.cfg.Images.HasMemory(t.volume(id), id)
 	key, _ := os.ReadFile(t.keyFile(id))
@@ -80,7 +84,8 @@ func (t *templates) key(b *agentpb.Boot) string {
 	return boot.HardwareKey(t.a.cfg.Hypervisor, t.a.cfg.Accel, b.GetHardware())
 }
 
-// clone makes the root volume of a fast launch as a copy of its template. Without one the volume is made as any other.
+// clone creates the root volume of a fast launch as a copy of its template. Without a template, the volume is created
+// in the usual way.
 func (t *templates) clone(want *agentpb.Volume) {
 	b := t.a.set.Boot(want.InstanceId)
 	if b.GetRootVolume() != want.Id || want.Exists || want.Incoming || !ids.Valid(ids.Template, b.Memory) || !t.ready(b.Memory, b) {
@@ -119,13 +124,14 @@ func (t *templates) do(ctx context.Context, id string) (time.Duration, error) {
 	return 0, nil
 }
 
-// make boots and saves a template. A failure is the image's, and for its user; an error is this host's.
+// make boots and saves a template. failure is a problem with the image, and is shown to its user. err is a problem with
+// this host.
 func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, err error) {
 	id, cfg, port := want.Id, &t.a.cfg, localVolumes{t.a}
 	b, root := proto.CloneOf(want.Guest), proto.CloneOf(want.Root)
 	root.Id = t.volume(id)
 	b.InstanceId, b.Epoch, b.RootVolume, b.Memory = id, 1, root.Id, id
-	if err := t.remove(ctx, id); err != nil { // of a process that died
+	if err := t.remove(ctx, id); err != nil { // left by a process that died
 		return nil, err
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Join(t.dir, id), 0o711), port.origin(ctx, root)); err != nil {
@@ -171,7 +177,7 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 	}
 }
 
-// booted reads from a template's console whether its guest can be saved, or never will.
+// booted determines from a template's console output whether its guest is ready to be saved, or will never be ready.
 func booted(said []byte, after time.Duration) (ready bool, failure error) {
 	has := func(words string) bool { return bytes.Contains(said, []byte(words)) }
 	switch {
@@ -195,7 +201,8 @@ func (t *templates) endGuest(ctx context.Context, id string) error {
 	return os.RemoveAll(t.a.exec.ConsoleSocket(id))
 }
 
-// remove deletes all of a template. Instances that were launched from it need nothing of it.
+// remove deletes a template's guest, volume and folder. Instances that were launched from the template do not depend on
+// it.
 func (t *templates) remove(ctx context.Context, id string) error {
 	if err := t.endGuest(ctx, id); err != nil {
 		return err

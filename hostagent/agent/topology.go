@@ -5,8 +5,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addTopology completes a Hello with the host's NUMA nodes, and takes what is set aside out of its shared capacity. The
-// host does that itself, so that a server of the previous release does not give the same CPUs and memory to other guests.
+// addTopology adds the host's NUMA nodes to a Hello, and subtracts the dedicated cores and huge pages from its shared
+// capacity. The host subtracts them itself, so that a server of the previous release does not give the same CPUs and
+// memory to other guests.
 func addTopology(hello *agentpb.Hello, host topology.Host) {
 	hello.CoresProblem = host.Problem()
 	hello.MemoryMib = max(hello.MemoryMib-int64(host.HugeMiB()), 0)

@@ -39,8 +39,8 @@ func (a *Agent) tpmForDetach(ctx context.Context, volume string) ([]byte, error)
 	return state, err
 }
 
-// inheritTPM gives a root volume the TPM of its instance: the state that the servers have kept, or else, if the volume has none
-// yet, that of the volume which it replaces.
+// inheritTPM gives a root volume its instance's TPM state. It uses the state that the servers have kept. Otherwise, if
+// the volume has no TPM state yet, it uses the state of the volume that this volume replaces.
 func (a *Agent) inheritTPM(want *agentpb.Volume) error {
 	if want.GetIncoming() || want.GetReplaces() == "" && len(want.GetTpm()) == 0 {
 		return nil

@@ -18,14 +18,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// transfers import disks as snapshots, and export them. They take long, so they have a loop of their own.
+// transfers imports disks as snapshots, and exports them. Transfers take a long time, so they have their own loop.
 type transfers struct {
 	a     *Agent
 	loop  *loop.Loop[string]
 	spare spareDisks
 
 	mu   sync.Mutex
-	busy map[string]bool // by the id of the snapshot or the export
+	busy map[string]bool // by the ID of the snapshot or the export
 }
 
 func newTransfers(a *Agent) *transfers {
@@ -49,7 +49,7 @@ func (t *transfers) keys() iter.Seq[string] {
 	return slices.Values(all)
 }
 
-// works reports whether something is still written for one of some snapshots.
+// works reports whether a transfer is still writing any of the given snapshots.
 func (t *transfers) works(snapshots []string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -88,7 +88,7 @@ func (t *transfers) do(ctx context.Context, key string) (time.Duration, error) {
 		err = t.bring(ctx, item.GetSnapshot(), status)
 	}
 	switch {
-	case context.Cause(ctx) != nil: // it is not wanted any more, or this agent ends and does it again
+	case context.Cause(ctx) != nil: // it was canceled, or the agent is stopping and will redo it
 		return 0, nil
 	case errors.Is(err, boot.ErrNotYet):
 		return time.Second, nil
@@ -118,7 +118,7 @@ func (t *transfers) whileWanted(ctx context.Context, key string, end context.Can
 	end(snapshot.ErrUnwanted)
 }
 
-// explain says whose fault an error is, as EC2 does.
+// explain formats an error with EC2's prefix ClientError or ServerError, according to its cause.
 func explain(err error) string {
 	var refused *imagestore.RefusedError
 	switch {
@@ -132,18 +132,18 @@ func explain(err error) string {
 	return "ServerError: " + err.Error()
 }
 
-// errSource says that a disk's file could not be read where its user said that it is.
+// errSource means that a disk's file could not be read from the location that the user gave.
 var errSource = errors.New("cannot read the disk file")
 
-// said reports how far a transfer is. The servers write that down, so it is said ten times at most for each stage.
-func (t *transfers) said(of *agentpb.SnapshotStatus, stage string, percent int) {
+// reportProgress reports the progress of a transfer. The servers store each report, so there are at most ten for each stage.
+func (t *transfers) reportProgress(of *agentpb.SnapshotStatus, stage string, percent int) {
 	t.a.reports.snapshot(&agentpb.SnapshotStatus{
 		Id: of.Id, Stage: stage, Progress: int32(percent / 10 * 10), Bytes: of.Bytes, BootMode: of.BootMode, SizeGib: of.SizeGib, Begun: true,
 		Appliance: of.Appliance, Iso: of.Iso,
 	})
 }
 
-// bring makes a snapshot of a disk in a file, and fills in what it has found out of that.
+// bring imports a disk image file as a snapshot, and records the disk's properties in status.
 func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *agentpb.SnapshotStatus) error {
 	maker, images := t.a.snapshots.maker, t.a.cfg.Images
 	if maker == nil || images == nil {
@@ -155,7 +155,7 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 	}
 	if done, err := maker.Made(ctx, want.Id, key); err != nil {
 		return err
-	} else if done != nil { // and nobody heard of it
+	} else if done != nil { // already complete, but the servers were not told
 		status.SizeGib, status.Stored = done.Size>>30, done.Stored
 		return t.describeAgain(ctx, want.Import, status)
 	}
@@ -167,13 +167,13 @@ func (t *transfers) bring(ctx context.Context, want *agentpb.Snapshot, status *a
 	status.SizeGib = (size + 1<<30 - 1) >> 30
 	t.a.snapshots.moves.RLock()
 	defer t.a.snapshots.moves.RUnlock()
-	t.said(status, "converting", 50)
-	status.Stored, err = maker.Import(ctx, want, key, path, func(percent int) { t.said(status, "converting", 50+percent/2) })
+	t.reportProgress(status, "converting", 50)
+	status.Stored, err = maker.Import(ctx, want, key, path, func(percent int) { t.reportProgress(status, "converting", 50+percent/2) })
 	return err
 }
 
-// disk returns the qcow2 file of a disk that is to be imported, and how large the disk is. Drop is called when it is not
-// needed any more.
+// disk returns the qcow2 file of a disk to import, and the disk's virtual size. The caller must call drop when it no
+// longer needs the file.
 func (t *transfers) disk(ctx context.Context, from *agentpb.Import, status *agentpb.SnapshotStatus) (path string, size int64, drop func(), err error) {
 	if from.Digest != "" {
 		path, err = t.image(ctx, from.Digest)
@@ -202,7 +202,7 @@ func (t *transfers) image(ctx context.Context, digest string) (string, error) {
 	return info.Path, err
 }
 
-// counted is a reader that ends with its context, tells how far it is, and remembers why it broke.
+// counted is a reader that stops when its context ends, reports its progress, and records its read error.
 type counted struct {
 	ctx context.Context
 	r   io.Reader

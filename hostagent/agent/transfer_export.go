@@ -17,14 +17,14 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	if t.a.snapshots.maker == nil || t.a.cfg.Images == nil {
 		return nil // a simulated host has no disks
 	}
-	t.said(status, "converting", 0)
+	t.reportProgress(status, "converting", 0)
 	file, err := t.converted(ctx, want, status)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }()
 	status.Bytes = file.Size
-	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.said(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
+	from := &counted{ctx: ctx, r: file, at: func(n int64) { t.reportProgress(status, "updating", 50+int(n*49/max(file.Size, 1))) }}
 	if want.ToServer {
 		return t.writeToServer(ctx, want.Id, from, file.Size)
 	}
@@ -42,7 +42,7 @@ func (t *transfers) export(ctx context.Context, want *agentpb.Export, status *ag
 	return nil
 }
 
-// converted makes the file that is to be written.
+// converted creates the file to export, in the requested format.
 func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status *agentpb.SnapshotStatus) (*imagestore.Exported, error) {
 	images, format := t.a.cfg.Images, imagestore.Format(want.Format)
 	if want.Digest != "" {
@@ -68,7 +68,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 	if err != nil {
 		return nil, err
 	}
-	shown := &watched{Disk: disk, at: func(off int64) { t.said(status, "converting", int(off*49/max(disk.Size(), 1))) }}
+	shown := &watched{Disk: disk, at: func(off int64) { t.reportProgress(status, "converting", int(off*49/max(disk.Size(), 1))) }}
 	url, stop, err := t.show(ctx, want.Snapshot, shown)
 	if err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (t *transfers) converted(ctx context.Context, want *agentpb.Export, status 
 	return images.Export(ctx, url, imagestore.FormatRaw, format)
 }
 
-// show lets qemu-img read a disk, until stop.
+// show serves a disk over NBD for qemu-img to read, until stop is called.
 func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (url string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "mica-export-")
 	if err != nil {
@@ -99,7 +99,7 @@ func (t *transfers) show(ctx context.Context, name string, disk blocks.Disk) (ur
 	}, nil
 }
 
-// watched is a disk that tells where it is read.
+// watched is a disk that reports the offset of each read.
 type watched struct {
 	*repository.Disk
 	at func(off int64)

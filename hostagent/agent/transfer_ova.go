@@ -68,7 +68,7 @@ func (t *transfers) dropSpareDisks() {
 	}
 }
 
-// examineDisk is examine for one disk of the file. The caller closes the disk.
+// examineDisk is like examine, for one disk of the file. The caller closes the disk.
 func (t *transfers) examineDisk(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
 	key := spareKey{from.Root, from.Disk}
 	if d := t.spare.take(key); d != nil {

@@ -37,7 +37,7 @@ func (t *transfers) simulateImport(ctx context.Context, from *agentpb.Import, st
 
 // examine reads the file of an import into a store, and validates it. The caller closes the disk.
 func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from *agentpb.Import, status *agentpb.SnapshotStatus) (*imagestore.Disk, error) {
-	t.said(status, "pending", 0)
+	t.reportProgress(status, "pending", 0)
 	digest, err := t.checksum(ctx, from)
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	status.Bytes = max(length, 0)
 	read := &counted{ctx: ctx, r: file, at: func(n int64) {
 		if length > 0 {
-			t.said(status, "downloading", int(n*49/length))
+			t.reportProgress(status, "downloading", int(n*49/length))
 		}
 	}}
 	if digest != "" {
@@ -71,7 +71,7 @@ func (t *transfers) examine(ctx context.Context, images *imagestore.Store, from 
 	return disk, nil
 }
 
-// checksum returns the digest that an import's file must have, or "" if any file will do.
+// checksum returns the digest that an import's file must have, or "" if the file is not verified.
 func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (download.Digest, error) {
 	if from.Checksum != "" || from.ChecksumList == "" {
 		return download.Digest(from.Checksum), nil
@@ -91,7 +91,7 @@ func (t *transfers) checksum(ctx context.Context, from *agentpb.Import) (downloa
 	return digest, nil
 }
 
-// source opens the file that a disk is in. Its length is -1 if that is not known. A file that is verified may come from a
+// source opens the file that contains a disk. Its length is -1 if unknown. A file that is verified may come from a
 // mirror without TLS.
 func (t *transfers) source(ctx context.Context, id string, from *agentpb.Import, verified bool) (file io.ReadCloser, length int64, err error) {
 	switch {

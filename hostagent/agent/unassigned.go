@@ -5,8 +5,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// runs reports whether a boot has run on this host and has not ended: then it is kept when no
-// server names it. What has not run yet is given up, and what has ended is cleared away.
+// runs reports whether a boot has run on this host and has not ended. Such a boot is kept if no server assigns it. An
+// unassigned boot that has not run yet is abandoned, and one that has ended is cleaned up.
 func (a *Agent) runs(b *agentpb.Boot) bool {
 	if p := a.reports.phase(b.InstanceId, b.Epoch); p >= boot.PhaseEnded || b.From != nil {
 		return false
@@ -14,7 +14,7 @@ func (a *Agent) runs(b *agentpb.Boot) bool {
 	return a.exec.Runs(b.InstanceId, b.Epoch)
 }
 
-// keptGuests are all guests of this host that no server assigns to it.
+// keptGuests returns the guests on this host that no server assigns to it.
 func (a *Agent) keptGuests() *agentpb.KeptGuests {
 	out := new(agentpb.KeptGuests)
 	if !a.set.KeepsSome() {
@@ -44,10 +44,11 @@ func (a *Agent) endKept(c *agentpb.EndKept) error {
 	return nil
 }
 
-// lookAfterKept reports a kept guest as it is now, and forgets one that was to end and of which
-// nothing is left. One that ended by itself stays: its volume is here, and it can be adopted.
+// lookAfterKept reports the current status of a kept guest, and forgets a guest that was told to end and has been
+// released. A guest that ended by itself is kept, because its volume is on this host and it can still be adopted.
 func (a *Agent) lookAfterKept(want *agentpb.Boot, s *agentpb.BootStatus) error {
-	if want != nil && s.Phase >= boot.PhaseReleased && !a.set.Volume(want.RootVolume).GetDeleted() { // else its volume goes first
+	// If the root volume is being deleted, the guest is forgotten after that deletion.
+	if want != nil && s.Phase >= boot.PhaseReleased && !a.set.Volume(want.RootVolume).GetDeleted() {
 		return a.forgetKept(want.InstanceId)
 	}
 	a.reports.keptGuests(a.keptGuests())
@@ -63,7 +64,8 @@ func (a *Agent) forgetKept(instance string) error {
 	return nil
 }
 
-// keptGuestNeeds reports whether a kept guest has a volume, or a volume that began as a snapshot.
+// keptGuestNeeds reports whether a kept guest has the volume with the given ID, or a volume that was created from the
+// snapshot with that ID.
 func (a *Agent) keptGuestNeeds(id string) (needs bool) {
 	a.set.Each("volume/", func(i *agentpb.Item) {
 		needs = needs || i.Kept && (i.GetVolume().Id == id || i.GetVolume().Snapshot == id)

@@ -11,21 +11,21 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// unbootable knows the running guests whose firmware has found nothing to start. It is on their
-// consoles, so nothing of it is saved.
+// unbootable tracks the running guests whose firmware has found nothing to boot. The information comes from their
+// console logs, so it is not saved.
 type unbootable struct {
 	mu   sync.Mutex
 	seen map[string]seenConsole // by instance
 }
 
-// seenConsole is what was found on a console as it was at a time.
+// seenConsole is the result of checking a console log, with the log's modification time.
 type seenConsole struct {
 	epoch   int64
 	changed time.Time
 	why     string
 }
 
-// of says why a boot's guest does nothing, or nothing.
+// of returns the reason that a guest's firmware could not boot, or "".
 func (u *unbootable) of(instance string, epoch int64) string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -42,18 +42,19 @@ func (u *unbootable) forget(instance string) {
 	delete(u.seen, instance)
 }
 
-// lookAtFirmware reads a running guest's console if it has changed since the last look, and reports
-// whether its firmware has found nothing to start.
+// lookAtFirmware reads a running guest's console if it has changed since the last check, and reports whether the
+// guest's firmware has found nothing to boot.
 func (a *Agent) lookAtFirmware(b *agentpb.Boot) bool {
 	u, now := &a.unbootable, seenConsole{epoch: b.Epoch}
 	u.mu.Lock()
 	was := u.seen[b.InstanceId]
 	u.mu.Unlock()
-	if said := a.lastSaid(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano { // the log keeps the boots before
+	// The log also contains earlier boots.
+	if said := a.lastSaid(b.InstanceId); !said.IsZero() && said.UnixNano() >= b.AcceptedUnixNano {
 		if now.changed = said; was.epoch == now.epoch && was.changed.Equal(now.changed) {
 			return was.why != ""
 		}
-		out, _, err := a.said(b.InstanceId)
+		out, _, err := a.consoleOutput(b.InstanceId)
 		if said := console.Unbootable(out); err == nil && said != "" {
 			now.why = nothingToStart(b, said)
 		}

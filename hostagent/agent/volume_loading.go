@@ -26,8 +26,9 @@ type BlockServer interface {
 	URL(disk string) string
 }
 
-// loading looks after volumes that are used before all of their snapshot is here. What a volume's file lacks, its guest reads from
-// the block server, and the guest's QEMU brings it over. The file itself says whether it lacks something.
+// loading manages the volumes that are used while they are still loading from their snapshots. A guest reads the blocks
+// that the volume's file lacks from the block server, and the guest's QEMU copies them into the file. The file itself
+// records whether it is incomplete.
 type loading struct {
 	a    *Agent
 	loop *loop.Loop[string]
@@ -36,10 +37,10 @@ type loading struct {
 	seen map[string]loaded
 }
 
-// loaded is how far a volume is.
+// loaded is a volume's loading progress.
 type loaded struct {
 	percent int
-	problem string // with what is read from the repository
+	problem string // an error in reading from the repository
 }
 
 func newLoading(a *Agent) *loading {
@@ -51,18 +52,18 @@ func newLoading(a *Agent) *loading {
 	return l
 }
 
-// can reports whether this host uses volumes that are not all here.
+// can reports whether this host supports using volumes while they load.
 func (l *loading) can() bool {
 	_, is := l.a.cfg.Hypervisor.(hypervisor.Loader)
 	return is && l.a.cfg.Blocks != nil && l.a.cfg.Images != nil
 }
 
-// takes reports whether a volume that is made of a snapshot is, or is to be, used before all of that is here.
+// takes reports whether a volume that is created from a snapshot is used, or will be used, while it is still loading.
 func (l *loading) takes(want *agentpb.Volume) bool {
 	if !l.can() || want.Loading && want.SnapshotAt == nil && !want.Fetch && !want.Cd && l.a.cfg.VolumesAtOnce && !l.a.cfg.Images.InCeph(want.Id) {
 		return l.can()
 	}
-	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may have forgotten, as after a restore of theirs
+	have, err := l.a.cfg.Images.Volume(want.Id) // the servers may not know, as after a restore of their state
 	return err == nil && have.Source != ""
 }
 
@@ -79,7 +80,8 @@ func (l *loading) keys() iter.Seq[string] {
 	}
 }
 
-// make makes a volume's file, which has nothing yet of its snapshot, or readies one that lacks some.
+// make creates a volume's file as an empty overlay of its snapshot, or prepares an existing file that is still
+// incomplete.
 func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
@@ -111,14 +113,15 @@ func (l *loading) make(ctx context.Context, want *agentpb.Volume) error {
 	return err
 }
 
-// ready has what the file of a volume lacks served to whoever opens it next. No guest has it: QEMU's lock would refuse.
+// ready has the missing blocks of a volume's file served to the next process that opens the file. No guest may have the
+// file open, because QEMU's lock would refuse the change.
 func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 	images := l.a.cfg.Images
 	have, err := images.Volume(want.Id)
 	switch {
 	case err != nil:
 		return err
-	case have.Loose && !want.Loading: // an agent of an older release has told the servers that all is here
+	case have.Loose && !want.Loading: // an older agent told the servers that loading is complete
 		return images.Settle(want.Id)
 	}
 	if err := l.serve(ctx, want); err != nil || !have.Loose {
@@ -133,7 +136,7 @@ func (l *loading) ready(ctx context.Context, want *agentpb.Volume) error {
 	return err
 }
 
-// readable opens a snapshot, so that what is wrong with it is said before a guest begins.
+// readable opens a snapshot, so that any problem with it is reported before a guest starts.
 func (l *loading) readable(ctx context.Context, want *agentpb.Volume) error {
 	return l.a.snapshots.unusable(want, l.a.snapshots.readLine(ctx, want, func(line *repository.Line) error {
 		_, err := line.Manifest(ctx, want.Snapshot)
@@ -176,7 +179,8 @@ func (l *loading) note(volume string, change func(*loaded)) {
 	l.seen[volume] = s
 }
 
-// backing is what the file of a volume rests on for its guest, as long as it lacks something.
+// backing returns the backing disk that a guest needs for a volume whose file is incomplete, or nil if the file is
+// complete.
 func (l *loading) backing(ctx context.Context, want *agentpb.Volume) (*hypervisor.Disk, error) {
 	have, err := l.a.cfg.Images.Volume(want.Id)
 	if err != nil || have.Source == "" {
@@ -186,21 +190,21 @@ func (l *loading) backing(ctx context.Context, want *agentpb.Volume) (*hyperviso
 	return &hypervisor.Disk{Format: "raw", Socket: socket, Serial: want.Id}, err
 }
 
-// tell adds to a volume's status how far it is.
-func (l *loading) tell(s *agentpb.VolumeStatus, have imagestore.VolumeInfo) {
+// addProgress adds the loading progress to a volume's status.
+func (l *loading) addProgress(s *agentpb.VolumeStatus, have imagestore.VolumeInfo) {
 	if have.Source == "" {
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	seen := l.seen[have.ID]
-	s.Loading, s.Loaded = true, int32(seen.percent/10*10) // the servers write it down
+	s.Loading, s.Loaded = true, int32(seen.percent/10*10) // rounded, because the servers store each change
 	if seen.problem != "" {
 		s.Impaired = seen.problem
 	}
 }
 
-// do brings one volume on its way.
+// do advances the loading of one volume.
 func (l *loading) do(ctx context.Context, id string) (time.Duration, error) {
 	want := l.a.set.Volume(id)
 	have, err := l.a.cfg.Images.Volume(id)
@@ -228,7 +232,8 @@ func (l *loading) over(ctx context.Context, id string) error {
 	return l.a.cfg.Blocks.Drop(ctx, id)
 }
 
-// pull has the guest that runs with a volume bring it over. Without one it waits for the next.
+// pull has the QEMU of a volume's running guest copy the missing blocks. Without a running guest, loading waits for the
+// next guest.
 func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 	b := l.a.set.Boot(want.InstanceId)
 	if b == nil || b.Want != agentpb.Boot_WANT_RUNNING || l.a.reports.phase(b.InstanceId, b.Epoch) != boot.PhaseRunning ||
@@ -244,13 +249,14 @@ func (l *loading) pull(ctx context.Context, want *agentpb.Volume) error {
 		return err
 	}
 	l.note(want.Id, func(s *loaded) { s.percent = max(s.percent, percent) })
-	if whole { // before the servers let go of the snapshot
+	if whole { // before the servers release the snapshot
 		return l.a.cfg.Images.Settle(want.Id)
 	}
 	return nil
 }
 
-// complete brings over a volume that another host is to have, and no guest has.
+// complete copies the missing blocks of a volume that no guest uses: a volume that moves to another host, a restored
+// volume, or a CD.
 func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	if guest, err := l.a.exec.Holder(want.Id); err != nil || guest != "" && !want.Cd { // a CD is inserted only afterwards
 		return err
@@ -258,7 +264,7 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	done := l.a.fetches.wait(ctx, "complete "+want.Id, func(ctx context.Context, _ string) error {
-		if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers let go of the snapshot
+		if err := l.a.snapshots.keepVariables(ctx, want); err != nil { // before the servers release the snapshot
 			return err
 		}
 		passphrase, err := l.a.passphrase(ctx, want)
@@ -275,8 +281,9 @@ func (l *loading) complete(ctx context.Context, want *agentpb.Volume) error {
 	return done.err
 }
 
-// noFile is why a volume is not made again that guests have written to.
-func noFile(volume string) error { // an empty one in its place would look like a guest that lost all it had
+// noFile returns the error for a missing file of a volume that guests have written to. Such a file is not created
+// again.
+func noFile(volume string) error { // an empty file would look like a guest that lost all its data
 	return &boot.Failure{Code: "Server.InternalError", Message: missingFile(volume)}
 }
 
@@ -285,7 +292,7 @@ func missingFile(volume string) string {
 		"or run `mica host restore` if the storage is gone", volume)
 }
 
-// unusable says what is the matter with a snapshot that a volume is to begin as.
+// unusable converts an error in reading a volume's source snapshot to a boot failure, if the error is permanent.
 func (s *snapshots) unusable(want *agentpb.Volume, err error) error {
 	var damaged *repository.DamagedError
 	switch {

@@ -14,12 +14,12 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// A volume that is to be attached on another host goes there whole, in four steps, each an
-// assignment: the host that has the file lets the other one copy it (Volume.to), which does so
-// (Volume.from) and says when the copy is on disk; the servers make the volume that host's; and only
-// then is the old file deleted. Whoever dies on the way begins its step again.
+// A volume that is attached on another host is copied there in full, in four steps that are driven by assignments.
+// First, the source host allows the copy (Volume.to). Second, the destination host copies the file (Volume.from), and
+// reports when the copy is on disk. Third, the servers assign the volume to the destination host. Only then is the old
+// file deleted. A host or server that crashes repeats its step.
 
-// bring copies a volume's file to this host, in the background: it takes as long as it takes.
+// bring copies a volume's file to this host in the background, without a time limit.
 func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	from := want.From
 	if a.cfg.Images == nil { // a simulated volume has no content
@@ -37,7 +37,7 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	if a.mover == nil {
 		return 0, errors.New("this host does not accept volumes from other hosts")
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Second) // its end is a hint
+	ctx, cancel := context.WithTimeout(ctx, time.Second) // the copy sends a hint when it ends
 	defer cancel()
 	copied := a.fetches.wait(ctx, fmt.Sprintf("%s/%d", want.Id, from.Move), func(ctx context.Context, _ string) error {
 		err := a.takeAll(ctx, want)
@@ -58,7 +58,8 @@ func (a *Agent) bring(ctx context.Context, want *agentpb.Volume) (time.Duration,
 	return 0, nil
 }
 
-// takeAll copies a volume's image, its other files, and last the volume itself, whose arrival says that all is here.
+// takeAll copies a volume's image, then its companion files, and then the volume itself. The volume is last, so its
+// arrival means that everything has been copied.
 func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 	if want.ImageDigest != "" {
 		if err := (localVolumes{a}).Image(ctx, want.Id); err != nil {
@@ -73,7 +74,7 @@ func (a *Agent) takeAll(ctx context.Context, want *agentpb.Volume) error {
 		if from.Files {
 			err = a.mover.TakeCompanion(ctx, from.Host, from.Address, want.Id, name, receive)
 		} else {
-			err = receive(nil) // it is left from an earlier stay of the volume
+			err = receive(nil) // removes a file left from an earlier stay on this host
 		}
 		if err != nil {
 			return err

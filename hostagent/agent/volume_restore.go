@@ -63,8 +63,8 @@ func (s *snapshots) filesOf(ctx context.Context, want *agentpb.Volume) (files ma
 	return files, err
 }
 
-// completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it loaded.
-// No guest can have the volume meanwhile.
+// completes reports whether the rest of a restored volume or a CD is being fetched, because its guest ended while it
+// was loading. No guest can use the volume in the meantime.
 func (a *Agent) completes(want *agentpb.Volume) bool {
 	if !want.Fetch && !want.Cd {
 		return false
@@ -76,7 +76,7 @@ func (a *Agent) completes(want *agentpb.Volume) bool {
 // restoresAtOnce is how many volumes without a guest a host fetches at the same time.
 const restoresAtOnce = 2
 
-// fetchRestored fetches all of a restored volume that has no guest, and reports how that goes.
+// fetchRestored fetches all of a restored volume that has no guest, and reports the progress.
 func (a *Agent) fetchRestored(ctx context.Context, want *agentpb.Volume) (time.Duration, error) {
 	if a.completes(want) {
 		a.loading.loop.Hint(want.Id)

@@ -21,7 +21,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// volumePort returns what gives boots their volumes.
+// volumePort returns the implementation of boot.Volumes for this host.
 func (a *Agent) volumePort() boot.Volumes {
 	if a.cfg.Images == nil {
 		return simVolumes{a, a.volumeDir()}
@@ -29,11 +29,11 @@ func (a *Agent) volumePort() boot.Volumes {
 	return localVolumes{a}
 }
 
-// localVolumes are those of this host's image store: qcow2 files, or images in Ceph.
+// localVolumes provides the volumes in this host's image store: qcow2 files, or images in Ceph.
 type localVolumes struct{ a *Agent }
 
-// Image implements boot.Volumes. An image that is not here is fetched, and checked like
-// any other: its digest is its name.
+// Image implements boot.Volumes. An image that is not on this host is fetched, and is verified against the digest that
+// names it.
 func (v localVolumes) Image(ctx context.Context, volume string) error {
 	want := v.a.set.Volume(volume)
 	if want == nil {
@@ -43,7 +43,7 @@ func (v localVolumes) Image(ctx context.Context, volume string) error {
 	return v.origin(ctx, want)
 }
 
-// origin brings what a volume begins as to this host.
+// origin fetches the image or the snapshot from which a volume is created.
 func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 	if h, ok := v.a.cfg.Hypervisor.(hypervisor.Grouped); ok {
 		gid, err := h.Group(ctx)
@@ -55,12 +55,12 @@ func (v localVolumes) origin(ctx context.Context, want *agentpb.Volume) error {
 		}
 	}
 	if want.Snapshot != "" && (want.From != nil || want.To != "") {
-		return boot.ErrNotYet // the servers say when it is this host's
+		return boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if want.Snapshot != "" && !want.Incoming {
 		return v.a.snapshots.fromSnapshot(ctx, want)
 	}
-	if want.ImageDigest == "" { // it begins empty, or its guest brings it along
+	if want.ImageDigest == "" { // it starts empty, or is copied with its migrating guest
 		return nil
 	}
 	_, err := v.a.cfg.Images.Get(want.ImageDigest)
@@ -98,11 +98,11 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 		return none, &boot.Failure{Code: "Server.InternalError", Message: fmt.Sprintf("volume %s no longer exists", volume)}
 	}
 	if want.From != nil || want.To != "" {
-		return none, boot.ErrNotYet // the servers say when it is this host's
+		return none, boot.ErrNotYet // wait until the servers assign the volume to this host
 	}
 	if want.Exists && !want.Incoming {
 		if _, err := v.a.describe(ctx, want); errors.Is(err, imagestore.ErrNotFound) {
-			v.a.volumes.Hint(volume) // so that the servers hear of it at once
+			v.a.volumes.Hint(volume) // so that the servers are told immediately
 			return none, noFile(volume)
 		} else if err != nil {
 			return none, err
@@ -119,7 +119,7 @@ func (v localVolumes) Volume(ctx context.Context, volume string) (hypervisor.Dis
 	return disk, err
 }
 
-// disk makes a volume unless it is there, and says what a guest needs to open it.
+// disk creates a volume unless it exists, and returns the description that a guest needs to open it.
 func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hypervisor.Disk, error) {
 	none := hypervisor.Disk{}
 	spec, err := v.a.unlocked(ctx, want)
@@ -137,7 +137,7 @@ func (v localVolumes) disk(ctx context.Context, want *agentpb.Volume) (hyperviso
 	switch {
 	case want.CdFrom != nil:
 		err = v.a.copyCD(ctx, want)
-	case want.Snapshot != "" && !want.Incoming: // else the guest brings it along
+	case want.Snapshot != "" && !want.Incoming: // an incoming volume is copied with its guest
 		err = v.a.snapshots.fromSnapshot(ctx, want)
 	case v.a.cfg.Images.InCeph(want.Id): // its image may have to be copied there first
 		err = v.a.fetches.image(ctx, want.Id, func(ctx context.Context, _ string) error { return driver.Create(ctx, spec) })
@@ -177,7 +177,7 @@ func specOf(want *agentpb.Volume) imagestore.Spec {
 	return imagestore.Spec{ID: want.GetId(), SizeGiB: int(want.GetSizeGib()), Image: want.GetImageDigest(), Snapshot: want.GetSnapshot(), Encrypted: want.GetEncrypted()}
 }
 
-// unlocked is specOf with the volume's passphrase, which the servers are asked for.
+// unlocked is like specOf, but adds the volume's passphrase, which it requests from the servers.
 func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.Spec, error) {
 	spec := specOf(want)
 	passphrase, err := a.passphrase(ctx, want)
@@ -185,7 +185,7 @@ func (a *Agent) unlocked(ctx context.Context, want *agentpb.Volume) (imagestore.
 	return spec, err
 }
 
-// describe returns what the storage has of a volume, or imagestore.ErrNotFound.
+// describe returns the storage driver's information about a volume, or imagestore.ErrNotFound.
 func (a *Agent) describe(ctx context.Context, want *agentpb.Volume) (imagestore.VolumeInfo, error) {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // a Ceph that is down does not answer
 	defer cancel()
@@ -203,7 +203,7 @@ func (a *Agent) shape(volume string) hypervisor.Shape {
 	return hypervisor.Shape{SizeGiB: int(v.GetSizeGib()), IOPS: int(v.GetIops()), ThroughputMiB: int(v.GetThroughputMib())}
 }
 
-// tellVolume reports a volume whose file is here as it is now.
+// tellVolume reports the current status of a volume whose file is on this host.
 func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 	s := &agentpb.VolumeStatus{Id: want.GetId(), State: agentpb.VolumeStatus_CREATED, SizeGib: want.GetSizeGib(), Impaired: impaired}
 	if a.cfg.Images != nil {
@@ -215,12 +215,12 @@ func (a *Agent) tellVolume(want *agentpb.Volume, impaired string) {
 		if s.Arrived, err = a.cfg.Images.Arrived(want.GetId()); err != nil {
 			a.cfg.Log.Warn("cannot read a volume's transfer record", "volume", want.GetId(), "err", err)
 		}
-		a.loading.tell(s, have)
+		a.loading.addProgress(s, have)
 	}
 	a.reports.volume(s)
 }
 
-// stalled is what is wrong with the volumes of a guest that its disk has stopped.
+// stalled is the impairment that is reported for the volumes of a guest that is paused by a disk I/O error.
 const stalled = "the host's storage is full or failing: the guest is paused and resumes when the storage is writable again"
 
 // stall says why an instance's guest is paused, or returns "".
@@ -244,8 +244,8 @@ func (a *Agent) tellVolumes(b *agentpb.Boot) {
 // Drop implements boot.Volumes.
 func (v localVolumes) Drop(_ context.Context, volume string) error { return v.a.drop(volume) }
 
-// Abandon implements boot.Volumes. On storage that others have, the next host takes the
-// file as it is, and may have done so already.
+// Abandon implements boot.Volumes. On shared storage the file is kept, because the next host uses it and may already
+// have opened it.
 func (v localVolumes) Abandon(volume string) error {
 	want := v.a.set.Volume(volume)
 	if want == nil || want.Exists || want.Incoming || v.a.cfg.Storage != "" {
@@ -261,7 +261,7 @@ func (v localVolumes) Abandon(volume string) error {
 	return err
 }
 
-// drop removes the file of a volume that another host has.
+// drop removes this host's file of a volume that belongs to another host.
 func (a *Agent) drop(volume string) error {
 	if have := a.set.Volume(volume); have != nil && !have.Incoming {
 		return nil
@@ -317,9 +317,8 @@ func (a *Agent) volumeKeys() iter.Seq[string] {
 	}
 }
 
-// volume removes a volume that is assigned to be removed, and makes one larger that no guest has.
-// Files that no assignment names are left alone: only an explicit word destroys data. Making a
-// volume is its boot's step.
+// volume deletes a volume whose assignment says so, and grows a volume that no guest uses. Files without an assignment
+// are kept, because only an explicit instruction destroys data. A volume is created by the boot that needs it.
 func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	want := a.set.Volume(id)
 	if want == nil {
@@ -341,11 +340,11 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 	if b := a.set.Boot(want.InstanceId); b != nil && has(b, id) && a.reports.phase(b.InstanceId, b.Epoch) < boot.PhaseReleased {
 		return 200 * time.Millisecond, nil // its guest may still have it open
 	}
-	if guest, err := a.exec.Holder(id); err != nil || guest != "" { // one that it was taken from, and has not let go
+	if guest, err := a.exec.Holder(id); err != nil || guest != "" { // a guest has not yet released the detached volume
 		return 2 * time.Second, err
 	}
 	if a.snapshots.wanted(id) {
-		return time.Second, nil // what is in it is not in the repository yet
+		return time.Second, nil // its data is not in the repository yet
 	}
 	failpoint.Hit("volume.before")
 	if err := a.destroyVolume(ctx, id); err != nil {
@@ -361,7 +360,7 @@ func (a *Agent) volume(ctx context.Context, id string) (time.Duration, error) {
 			return 0, err
 		}
 	}
-	a.status.hint() // it may have made room
+	a.status.hint() // it may have freed space
 	a.reports.volume(&agentpb.VolumeStatus{Id: id, State: agentpb.VolumeStatus_DELETED})
 	if b := a.set.KeptBoot(want.InstanceId); want.InstanceId != "" && b != nil && b.RootVolume == id {
 		return 0, a.forgetKept(want.InstanceId)
@@ -400,8 +399,7 @@ func (a *Agent) inspect(ctx context.Context, want *agentpb.Volume) error {
 	return a.snapshots.keepVariables(ctx, want)
 }
 
-// grow makes the file of a volume as large as it is to be, unless a guest has it: then that is the
-// hypervisor's.
+// grow enlarges a volume's file to its assigned size. If a guest has the volume, the hypervisor resizes it instead.
 func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	if guest, err := a.exec.Holder(want.Id); err != nil || guest != "" {
 		return err
@@ -417,14 +415,15 @@ func (a *Agent) grow(ctx context.Context, want *agentpb.Volume) error {
 	return nil
 }
 
-// has reports whether a boot is to have a volume.
+// has reports whether a volume is assigned to a boot.
 func has(b *agentpb.Boot, volume string) bool { return slices.Contains(assigned.VolumesOf(b), volume) }
 
-// diskDeletedFile is beside the record of a boot whose root volume was deleted: a state that was
-// restored from an older backup does not know that the instance was terminated.
+// diskDeletedFile is a marker next to the record of a boot whose root volume was deleted. It tells a state that was
+// restored from an older backup that the instance was terminated.
 const diskDeletedFile = "disk-deleted"
 
-// noteDiskDeleted is for as long as there is a record, and so does not make its folder.
+// noteDiskDeleted writes the marker diskDeletedFile. The marker is needed only while the boot's record exists, so the
+// record's folder is not created.
 func (a *Agent) noteDiskDeleted(instance string) error {
 	if instance == "" {
 		return nil
@@ -451,7 +450,8 @@ func (a *Agent) diskDeleted(instance string) bool {
 	return err == nil
 }
 
-// destroyVolume removes a volume wherever it is. Only the servers' word does that: what is in Ceph is no copy of this host's.
+// destroyVolume deletes a volume wherever it is stored. Only an instruction from the servers may do that, because a
+// volume in Ceph is shared and is not this host's copy.
 func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 	if a.cfg.Images != nil && a.cfg.Images.InCeph(id) {
 		return a.cfg.Images.Driver(id).Delete(ctx, id)
@@ -459,7 +459,7 @@ func (a *Agent) destroyVolume(ctx context.Context, id string) error {
 	return a.deleteVolume(id)
 }
 
-// deleteVolume removes a volume's file; one that is gone is no error.
+// deleteVolume removes a volume's file. A missing file is not an error.
 func (a *Agent) deleteVolume(id string) error {
 	if a.cfg.Images == nil {
 		if err := a.cfg.Disk.Remove(simdisk.Volumes + id); err != nil {

@@ -16,25 +16,25 @@ import (
 )
 
 const (
-	watchFor      = 30 * time.Second // before a watch that nobody ends is forgotten
-	watchTimeout  = 10 * time.Second // to begin one, and to end one
+	watchFor      = 30 * time.Second // how long a watch lasts if it is not ended
+	watchTimeout  = 10 * time.Second // the timeout for starting or ending a watch
 	mostWatches   = 16
-	mostAddresses = 16 // of a watch, each side
+	mostAddresses = 16 // the most sources, and the most destinations, of a watch
 )
 
-// watches are a host's, by the names that the server gave them.
+// watches holds a host's active watches, by the names that the server gave them.
 type watches struct {
 	mu  sync.Mutex
 	has map[string]*heldWatch
 }
 
-// heldWatch is a watch until somebody takes it. It is not made yet without one.
+// heldWatch holds a watch until take removes it. Watching is nil while the watch is being created.
 type heldWatch struct {
 	hostnet.Watching
-	kept []func() bool // that stop what would forget it
+	kept []func() bool // functions that cancel the watch's expiry
 }
 
-// begin makes a watch. It ends with the session that asked for it, at the latest.
+// begin starts a watch. The watch ends at the latest with the session that requested it.
 func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) error {
 	of, err := watchOf(in)
 	if err != nil {
@@ -63,7 +63,7 @@ func (w *watches) begin(ctx context.Context, net network, in *agentpb.Watch) err
 	return nil
 }
 
-// reserve takes a name, so that no more watches are begun than there may be.
+// reserve reserves a watch's name before the watch is created, so that the limit mostWatches is never exceeded.
 func (w *watches) reserve(name string) (*heldWatch, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -81,7 +81,7 @@ func (w *watches) reserve(name string) (*heldWatch, error) {
 	return held, nil
 }
 
-// take removes a watch, and returns nil if there is none, or none yet.
+// take removes and returns a watch. It returns nil if the watch does not exist or is still being created.
 func (w *watches) take(name string) hostnet.Watching {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -111,7 +111,7 @@ func (w *watches) end(ctx context.Context, in *agentpb.EndWatch) ([]byte, error)
 	return proto.Marshal(watchResult(r))
 }
 
-// watchOf reads a command.
+// watchOf parses and validates a watch command.
 func watchOf(in *agentpb.Watch) (w probe.Watch, err error) {
 	w = probe.Watch{VPC: in.VpcId, ENI: in.InterfaceId, Protocol: int(in.Protocol), Port: int(in.Port)}
 	if len(in.Destinations) == 0 || max(len(in.Destinations), len(in.Sources)) > mostAddresses {

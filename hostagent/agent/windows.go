@@ -26,7 +26,7 @@ func windowsFeatures(a hypervisor.Accel) []string {
 type passwords struct{ seen sync.Map } // seenPassword by instance
 
 type seenPassword struct {
-	changed time.Time // of the log
+	changed time.Time // the log's modification time
 	data    string
 }
 
@@ -57,6 +57,6 @@ func (a *Agent) readPassword(instance string) (string, error) {
 	if a.cfg.Disk == nil {
 		return console.LoggedPassword(a.exec.ConsoleLog(instance))
 	}
-	out, _, err := a.said(instance)
+	out, _, err := a.consoleOutput(instance)
 	return console.Password(out), err
 }

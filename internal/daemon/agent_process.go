@@ -299,7 +299,7 @@ func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
 			c.Arch = "arm64"
 		}
 		c.Resync = 10 * time.Minute // nobody but their agent touches simulated guests
-		c.Alone = true
+		c.APIOnly = true
 		if c.HostID != "" {
 			c.Name = cmp.Or(cfg.HostName, "sim-"+c.HostID[len(c.HostID)-6:])
 			c.Zone, c.Region = base.Zone, base.Region

@@ -51,8 +51,8 @@ func (s *serverProcess) newJournal() *trail.Journal {
 }
 
 // journals returns how to ask each server for its calls.
-func (s *serverProcess) journals() map[string]trail.Asker {
-	out := map[string]trail.Asker{s.id: s.journal.Lookup}
+func (s *serverProcess) journals() map[string]trail.LookupFunc {
+	out := map[string]trail.LookupFunc{s.id: s.journal.Lookup}
 	if s.cluster == nil {
 		return out
 	}
@@ -99,7 +99,7 @@ func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	if s.cluster != nil {
 		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
 	}
-	courier := &trail.Courier{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
+	courier := &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
 	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, courier.Run) })
 }
 

@@ -20,7 +20,7 @@ func (s *serverProcess) newTargets() *eventbus.Targets {
 func (s *serverProcess) events(ctx context.Context, w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	if r.FormValue("follow") == "" {
-		for d := range store.Deliveries.Prefix(s.node.Stale(), "due", "") {
+		for d := range store.DeliveriesByDue.Prefix(s.node.Stale(), "") {
 			row := map[string]any{
 				"account": d.Account, "rule": strings.TrimPrefix(d.Rule, store.Key(d.Account, d.Region, "")), "target": d.Target,
 				"tries": d.Tries, "next": d.Next, "event": json.RawMessage(d.Event),

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
 )
@@ -54,17 +55,17 @@ func (s *serverProcess) importHere(next http.Handler) http.Handler {
 		if err == nil && !in.Check {
 			in, err = s.operator.Import(r.Context(), in)
 		}
-		if err == nil && !s.node.Stale().Knows(10) {
+		if err == nil && !s.node.Stale().Knows(schema.Peripherals) {
 			err = forOlderLeader(&in)
 		}
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
 		}
-		if !s.node.Stale().Knows(2) {
+		if !s.node.Stale().Knows(schema.ImageOptions) {
 			in.Source = "" // a leader of an earlier version refuses what it does not know
 		}
-		if !s.node.Stale().Knows(9) {
+		if !s.node.Stale().Knows(schema.ImportOptions) {
 			in.Note = ""
 		}
 		b, err := json.Marshal(in)

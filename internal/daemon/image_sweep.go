@@ -27,7 +27,7 @@ func neededFiles(r store.Reader) map[string]bool {
 		}
 	}
 	for h := range store.Hosts.List(r) {
-		for s := range store.Snapshots.By(r, "busy", h.ID) { // such as the other disks of an OVA
+		for s := range store.SnapshotsByBusy.All(r, h.ID) { // such as the other disks of an OVA
 			needed[s.Import.Digest] = true
 		}
 	}

@@ -36,7 +36,7 @@ func nameChecks(ctx context.Context, cfg *Config, server *nameserver.Server) []d
 	if cfg.DNSDomain != "" {
 		domains = append(domains, cfg.DNSDomain+".")
 	}
-	for z := range store.HostedZones.Prefix(v, "public", "") {
+	for z := range store.HostedZonesByPublic.Prefix(v, "") {
 		if len(domains) < maxNameChecks && !slices.Contains(domains, z.Name) {
 			domains = append(domains, z.Name)
 		}
@@ -84,7 +84,7 @@ func listenerCheck(ctx context.Context, address string, needed bool) []doctor.Ch
 // delegationCheck asks this machine's resolver for a domain's SOA record, and compares it with the listener's.
 func delegationCheck(ctx context.Context, resolvers []string, server *nameserver.Server, domain string) doctor.Check {
 	check := doctor.Check{Name: "DNS delegation", Status: doctor.Warn}
-	if z := store.HostedZones.First(server.DB.Stale(), "public", model.ReversedName(domain)); z != nil {
+	if z := store.HostedZonesByPublic.First(server.DB.Stale(), model.ReversedName(domain)); z != nil {
 		if above := nameserver.PublicZone(server.DB.Stale(), domain); above.ID != z.ID {
 			check.Detail = fmt.Sprintf("%s (%s) is not served, because it is inside %s of account %s", domain, z.ID, above.Name, above.Account)
 			check.Fix = fmt.Sprintf("add NS records for %s to the zone %s", domain, above.ID)
@@ -132,7 +132,7 @@ func domainOwnerChecks(cfg *Config, v store.View) []doctor.Check {
 
 // privateZoneChecks names the hosts whose guests cannot resolve the names in private zones.
 func privateZoneChecks(v store.View) []doctor.Check {
-	if store.HostedZones.Count(v, "vpc", "") == 0 {
+	if store.HostedZonesByVPC.Count(v, "") == 0 {
 		return nil
 	}
 	var old []string

@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/compute/control"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/crypto/pki"
@@ -46,7 +47,7 @@ func (c *Config) rootKey() (id, secret string, err error) {
 // ensureRoot makes the operator's account, with the configured key or a new one.
 func ensureRoot(tx *store.Tx, account, key, secret string) error {
 	if key == "" {
-		for k := range store.AccessKeys.By(tx, "account", account) {
+		for k := range store.AccessKeysByAccount.All(tx, account) {
 			if k.User == "root" { // also one that has ended: the operator may want none
 				return nil
 			}
@@ -63,7 +64,7 @@ var rootSettings = []string{"root-access-key", "root-secret-key"}
 // in the state.
 func (s *serverProcess) settings(role pki.Role) (json.RawMessage, error) {
 	b, err := s.cfg.settings(role)
-	if err != nil || role != pki.RoleServer || s.node == nil || !s.node.Stale().Knows(2) {
+	if err != nil || role != pki.RoleServer || s.node == nil || !s.node.Stale().Knows(schema.KeyStates) {
 		return b, err
 	}
 	out, _, err := without(b, rootSettings...)
@@ -88,7 +89,7 @@ func without(settings []byte, names ...string) (json.RawMessage, bool, error) {
 func (s *serverProcess) dropRootKey(ctx context.Context, id string) error {
 	for {
 		changed, v := s.node.Changed(), s.node.Stale()
-		if v.Knows(2) && s.caughtUp.Load() && (id == "" || store.AccessKeys.Get(v, id) != nil) {
+		if v.Knows(schema.KeyStates) && s.caughtUp.Load() && (id == "" || store.AccessKeys.Get(v, id) != nil) {
 			break
 		}
 		select {

@@ -21,7 +21,7 @@ func TestRootKeyIsMadeOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if keys := slices.Collect(store.AccessKeys.By(db.Stale(), "account", "000000000001")); len(keys) != 1 || len(keys[0].ID) != 20 || len(keys[0].Secret) != 40 {
+	if keys := slices.Collect(store.AccessKeysByAccount.All(db.Stale(), "000000000001")); len(keys) != 1 || len(keys[0].ID) != 20 || len(keys[0].Secret) != 40 {
 		t.Errorf("the account's keys are %v", keys)
 	}
 	if err := os.WriteFile(c.rootKeyFile(), []byte("AKIAOLD old\n"), 0o600); err != nil {

@@ -8,12 +8,13 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // ensure makes what is to be there before the first call.
 func (s *serverProcess) ensure(tx *store.Tx, key, secret string) error {
-	if tx.Knows(2) && len(s.keys.Names()) == 0 && !slices.ContainsFunc(slices.Collect(store.SealKeys.List(tx)), func(*model.SealKey) bool { return true }) {
+	if tx.Knows(schema.SealedSecrets) && len(s.keys.Names()) == 0 && !slices.ContainsFunc(slices.Collect(store.SealKeys.List(tx)), func(*model.SealKey) bool { return true }) {
 		return errors.New("the encryption key for secrets is still being created") // a new cloud's first secret waits for it
 	}
 	if err := ensureRoot(tx, s.cfg.AccountID, key, secret); err != nil {

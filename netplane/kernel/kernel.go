@@ -6,7 +6,7 @@
 // Links, addresses, routes, neighbours, set members and tracked connections go over
 // netlink; the content of chains goes through iptables-restore, a transaction a table, but
 // for public addresses, whose rules change with each launch (translate.go).
-// Single rules, such as the jumps in the host's built-in chains, go through go-iptables (rules.go, ADR 180).
+// Single rules, such as the jumps in the host's built-in chains, go through go-iptables (rules.go).
 // Whether somebody else touched the rules is read from nf_tables' generation number,
 // so that looking again costs no process.
 package kernel

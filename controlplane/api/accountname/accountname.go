@@ -14,7 +14,7 @@ func Resolve(r store.Reader, text string) (id string) {
 	if a := store.Accounts.Get(r, text); a != nil {
 		return a.ID
 	}
-	if a := store.Accounts.First(r, "alias", text); a != nil {
+	if a := store.AccountsByAlias.First(r, text); a != nil {
 		return a.ID
 	}
 	for a := range store.Accounts.List(r) { // no early return: an unknown name takes as long as a known name

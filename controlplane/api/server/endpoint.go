@@ -67,7 +67,7 @@ func resolveEndpoint(r store.Reader, who *action.Identity) error {
 // gatewayEndpoint returns the endpoint for the request's service in the route table of the guest's subnet, or "".
 // It ignores the request's region, so that a client cannot avoid the policy by signing for another region.
 func gatewayEndpoint(r store.Reader, who *action.Identity) string {
-	for e := range store.VPCEndpoints.By(r, "vpc", who.VPC) {
+	for e := range store.VPCEndpointsByVPC.All(r, who.VPC) {
 		if !e.Gateway || model.EndpointServiceNamed(e.Service).Signs != who.Service {
 			continue
 		}
@@ -81,12 +81,12 @@ func gatewayEndpoint(r store.Reader, who *action.Identity) string {
 // routesOf returns the routes of the subnet that has an interface with the given address.
 func routesOf(r store.Reader, vpc, address string) (routes []model.Route) {
 	var subnet string
-	for s := range store.Subnets.By(r, "vpc", vpc) {
-		if store.Interfaces.Has(r, "address", store.Key(s.ID, address)) {
+	for s := range store.SubnetsByVPC.All(r, vpc) {
+		if store.InterfacesByAddress.Has(r, store.Key(s.ID, address)) {
 			subnet = s.ID
 		}
 	}
-	for t := range store.RouteTables.By(r, "vpc", vpc) {
+	for t := range store.RouteTablesByVPC.All(r, vpc) {
 		if _, associated := t.Subnets[subnet]; associated {
 			return t.Routes
 		}

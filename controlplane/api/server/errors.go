@@ -52,9 +52,6 @@ func clientError(err error) (e *apierr.Error, own bool) {
 	case errors.Is(err, store.ErrUnknownOutcome):
 		return apierr.WithStatus(http.StatusInternalServerError, "InternalError",
 			"The request may or may not have been applied. Retry with the same ClientToken, or check the resource before you retry."), true
-	case errors.Is(err, store.ErrUpgrading):
-		return apierr.New("UnsupportedOperation",
-			"This operation is not available until all servers of this cloud are upgraded. Nothing was changed."), false
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		return apierr.WithStatus(http.StatusServiceUnavailable, "Unavailable", "The request took too long. Please try again."), false
 	}

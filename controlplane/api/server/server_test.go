@@ -101,7 +101,7 @@ func (f *fixture) importKeyPair(c *action.Call, in *gen.ImportKeyPairRequest) (*
 
 func (f *fixture) describeKeyPairs(c *action.Call, _ *gen.DescribeKeyPairsRequest) (*gen.DescribeKeyPairsResult, error) {
 	out := &gen.DescribeKeyPairsResult{KeyPairs: []*gen.KeyPairInfo{}}
-	for k := range store.KeyPairs.By(c, "account", c.Account) {
+	for k := range store.KeyPairsByAccount.All(c, c.Account) {
 		out.KeyPairs = append(out.KeyPairs, &gen.KeyPairInfo{KeyName: &k.Name})
 	}
 	return out, nil

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -19,7 +20,7 @@ const tokenLife = 24 * time.Hour
 type token struct {
 	within  string // account, region and action with its service
 	unnamed string // the same without the service, as older servers have it; empty if they lack the service
-	said    string // by the client
+	value   string // by the client
 	digest  string // of the parameters
 	speaks  protocol.Protocol
 }
@@ -29,7 +30,7 @@ func (t *token) key(scope string) string {
 	if scope != "" {
 		scope = "." + scope
 	}
-	return t.within + scope + "/" + t.said
+	return t.within + scope + "/" + t.value
 }
 
 // token returns nil for a request without one.
@@ -39,9 +40,9 @@ func (c *exchange) token(in wire.Input) *token {
 		return nil
 	}
 	of := c.who.Account + "/" + c.who.Region + "/"
-	t := &token{within: of + c.service.Action(c.action.Name), said: *said, digest: c.request.Digest(), speaks: c.speaks}
+	t := &token{within: of + c.service.Action(c.action.Name), value: *said, digest: c.request.Digest(), speaks: c.speaks}
 	if c.service == wire.EC2 { // the one service whose tokens were kept before there were others
-		t.unnamed = of + c.action.Name + "/" + t.said
+		t.unnamed = of + c.action.Name + "/" + t.value
 	}
 	return t
 }
@@ -53,7 +54,7 @@ func (t *token) first(call *action.Call, scope string) (*model.ClientToken, stri
 		return store.ClientTokens.Get(call, key), key
 	}
 	old := store.ClientTokens.Get(call, t.unnamed)
-	if !call.Knows(2) { // servers of the first schema look for that key alone
+	if !call.Knows(schema.ScopedClientTokens) { // servers of the first schema look for that key alone
 		return old, t.unnamed
 	}
 	if row := store.ClientTokens.Get(call, key); row != nil {

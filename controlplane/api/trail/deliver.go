@@ -18,15 +18,15 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Asker finds records of one server.
-type Asker func(ctx context.Context, q Query) (Found, error)
+// LookupFunc finds records of one server.
+type LookupFunc func(ctx context.Context, q Query) (Found, error)
 
-// Courier brings accounts' calls into the buckets of their trails, on the leader. What was brought
+// Deliverer brings accounts' calls into the buckets of their trails, on the leader. What was brought
 // is in the trail's row, so the next leader goes on from there: a record may come twice, and none
 // is left out, also of servers that were away.
-type Courier struct {
+type Deliverer struct {
 	DB      store.DB
-	Servers func() map[string]Asker // by their ids
+	Servers func() map[string]LookupFunc // by their ids
 	// Put writes an object, all of it or nothing.
 	Put func(ctx context.Context, t *model.Trail, name string, b []byte) error
 	// Lines adds to a stream of a log group.
@@ -44,7 +44,7 @@ const (
 )
 
 // Run delivers until ctx ends.
-func (c *Courier) Run(ctx context.Context) {
+func (c *Deliverer) Run(ctx context.Context) {
 	t := time.NewTicker(c.Every)
 	defer t.Stop()
 	for {
@@ -58,7 +58,7 @@ func (c *Courier) Run(ctx context.Context) {
 }
 
 // Deliver brings the calls until a time.
-func (c *Courier) Deliver(ctx context.Context, until time.Time) {
+func (c *Deliverer) Deliver(ctx context.Context, until time.Time) {
 	for t := range store.Trails.List(c.DB.Stale()) {
 		if !t.Logging {
 			continue
@@ -84,7 +84,7 @@ func (c *Courier) Deliver(ctx context.Context, until time.Time) {
 }
 
 // note writes down how far a trail is.
-func (c *Courier) note(ctx context.Context, id, server string, to int64, fault error) error {
+func (c *Deliverer) note(ctx context.Context, id, server string, to int64, fault error) error {
 	return c.DB.Update(ctx, store.Meta{Action: "TrailDelivered"}, func(tx *store.Tx) error {
 		t := store.Trails.Get(tx, id)
 		if t == nil {
@@ -105,7 +105,7 @@ func (c *Courier) note(ctx context.Context, id, server string, to int64, fault e
 }
 
 // bring writes the records of a time into objects, one for each region.
-func (c *Courier) bring(ctx context.Context, t *model.Trail, ask Asker, from, to int64) error {
+func (c *Deliverer) bring(ctx context.Context, t *model.Trail, ask LookupFunc, from, to int64) error {
 	q := Query{Account: t.Account, Before: to, After: from, Max: 1000}
 	byRegion := map[string][]json.RawMessage{}
 	var lines []model.LogEvent

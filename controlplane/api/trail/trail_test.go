@@ -171,7 +171,7 @@ func TestTrailsAreDelivered(t *testing.T) {
 		t.Fatal(err)
 	}
 	objects, full, logged := map[string][]byte{}, false, ""
-	courier := &Courier{DB: db, Log: slog.New(slog.DiscardHandler), Now: c.now, Servers: func() map[string]Asker { return map[string]Asker{"server-1": j.Lookup} },
+	courier := &Deliverer{DB: db, Log: slog.New(slog.DiscardHandler), Now: c.now, Servers: func() map[string]LookupFunc { return map[string]LookupFunc{"server-1": j.Lookup} },
 		Lines: func(_ context.Context, _ store.DB, _ model.Owned, group, _ string, lines []model.LogEvent) error {
 			for _, l := range lines {
 				logged += " " + group + ":" + regexp.MustCompile(`Call\d|Theirs`).FindString(l.Message)

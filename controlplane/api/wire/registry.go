@@ -27,7 +27,8 @@ type Spec struct {
 	// Hosts says that the handler, which does not write, needs the hosts: they are connected to the
 	// leader, so it runs there.
 	Hosts bool
-	// Resource is what the action is about ("instance"), for authorisation.
+	// Resource is the type of resource that the action concerns, such as "role". EC2's actions list all types that they
+	// are authorized on; see authorizedOn in package ec2.
 	Resource string
 	// Partial says what of the action is missing, for the coverage page. Empty means
 	// that nothing is.

@@ -26,9 +26,9 @@ func InterfaceOf(r store.Reader, g *model.TargetGroup, t *model.Target) *model.I
 		return nil
 	}
 	ip, _ := netip.ParseAddr(t.Target) // it was checked
-	for s := range store.Subnets.By(r, "vpc", g.VPC) {
+	for s := range store.SubnetsByVPC.All(r, g.VPC) {
 		if s.CIDR.Contains(ip) {
-			return store.Interfaces.First(r, "address", store.Key(s.ID, t.Target))
+			return store.InterfacesByAddress.First(r, store.Key(s.ID, t.Target))
 		}
 	}
 	return nil
@@ -44,7 +44,7 @@ func WhyNodeAddress(r store.Reader, b *model.LoadBalancer, g *model.TargetGroup,
 	if eni == nil || eni.Instance == "" || eni.LAN != "" {
 		return "it is not an instance in the load balancer's VPC"
 	}
-	for boot := range store.Boots.By(r, "instance", eni.Instance) { // during a migration there are two
+	for boot := range store.BootsByInstance.All(r, eni.Instance) { // during a migration there are two
 		h := store.Hosts.Get(r, boot.Host)
 		if h != nil && boot.Phase < model.PhaseReleased && !slices.Contains(h.Features, model.FeatureClientAddress) {
 			return fmt.Sprintf("its host %s lacks the feature %s", h.ID, model.FeatureClientAddress)
@@ -61,7 +61,7 @@ func WhyNodeAddress(r store.Reader, b *model.LoadBalancer, g *model.TargetGroup,
 // routedThrough returns the appliance to which one subnet routes the traffic for another subnet of its VPC, or "".
 func routedThrough(r store.Reader, vpc, from, to string) string {
 	var table *model.RouteTable
-	for t := range store.RouteTables.By(r, "vpc", vpc) {
+	for t := range store.RouteTablesByVPC.All(r, vpc) {
 		if t.Subnets[from] != "" || t.Main && table == nil {
 			table = t
 		}
@@ -96,7 +96,7 @@ func Findings(r store.Reader) (out []Finding) {
 			if g.ClientAddress != model.ClientAddressKept {
 				continue
 			}
-			for t := range store.Targets.By(r, "group", g.ID) {
+			for t := range store.TargetsByGroup.All(r, g.ID) {
 				address, _ := AddressOf(r, g, t)
 				if why := WhyNodeAddress(r, b, g, t); address != "" && why != "" {
 					out = append(out, Finding{g.ID, fmt.Sprintf("target %s does not see client addresses, because %s", t.Target, why)})
@@ -106,8 +106,8 @@ func Findings(r store.Reader) (out []Finding) {
 		}
 	}
 	for s := range store.VPCEndpointServices.List(r) {
-		for e := range store.VPCEndpoints.By(r, "service", s.ID) {
-			unplaced := slices.ContainsFunc(lifecycle.EndpointNodes(r, e.ID), func(n *model.NATGateway) bool { return n.Host == "" })
+		for e := range store.VPCEndpointsByService.All(r, s.ID) {
+			unplaced := slices.ContainsFunc(lifecycle.EndpointNodes(r, e.ID), func(n *model.NetworkNode) bool { return n.Host == "" })
 			if e.Acceptance == model.AcceptanceAccepted && unplaced {
 				out = append(out, Finding{e.ID, "no host runs the load balancer of " + s.ID + "; install haproxy on an upgraded host"})
 			}

@@ -18,10 +18,10 @@ func CrossZone(b *model.LoadBalancer, g *model.TargetGroup) bool {
 
 // NodesInDNS returns the nodes whose addresses a load balancer's name has. A node is left out if its zone is below a target
 // group's DNS failover threshold, unless that would leave out all nodes.
-func NodesInDNS(r store.Reader, b *model.LoadBalancer) []*model.NATGateway {
-	nodes := slices.DeleteFunc(lifecycle.Nodes(r, b.ID), func(n *model.NATGateway) bool { return n.Host == "" || n.State != model.NATAvailable })
+func NodesInDNS(r store.Reader, b *model.LoadBalancer) []*model.NetworkNode {
+	nodes := slices.DeleteFunc(lifecycle.Nodes(r, b.ID), func(n *model.NetworkNode) bool { return n.Host == "" || n.State != model.NATAvailable })
 	groups := GroupsOf(r, b.ID)
-	passing := slices.DeleteFunc(slices.Clone(nodes), func(n *model.NATGateway) bool {
+	passing := slices.DeleteFunc(slices.Clone(nodes), func(n *model.NetworkNode) bool {
 		at := slices.IndexFunc(b.Subnets, func(s model.BalancerSubnet) bool { return s.Subnet == n.Subnet })
 		return at >= 0 && slices.ContainsFunc(groups, func(g *model.TargetGroup) bool {
 			return !CrossZone(b, g) && belowDNSThreshold(r, g, b.Subnets[at].Zone) // with cross-zone balancing, all zones are alike
@@ -43,7 +43,7 @@ func belowDNSThreshold(r store.Reader, g *model.TargetGroup, zone string) bool {
 		return false
 	}
 	all, healthy := 0, 0
-	for t := range store.Targets.By(r, "group", g.ID) {
+	for t := range store.TargetsByGroup.All(r, g.ID) {
 		if address, in := AddressOf(r, g, t); address != "" && t.Drains.IsZero() && (in == zone || in == "") {
 			if all++; Of(r, t).State == Healthy {
 				healthy++

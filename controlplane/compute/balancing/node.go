@@ -49,9 +49,9 @@ func StateOf(r store.Reader, b *model.LoadBalancer) (state, reason string) {
 // GroupsOf returns the target groups that a load balancer forwards to, by ARN.
 func GroupsOf(r store.Reader, balancer string) (out []*model.TargetGroup) {
 	var actions []model.ListenerAction
-	for l := range store.Listeners.By(r, "balancer", balancer) {
+	for l := range store.ListenersByBalancer.All(r, balancer) {
 		actions = append(actions, l.Actions...)
-		for rule := range store.ListenerRules.By(r, "listener", l.ID) {
+		for rule := range store.ListenerRulesByListener.All(r, l.ID) {
 			actions = append(actions, rule.Actions...)
 		}
 	}
@@ -72,7 +72,7 @@ func Registration(t *model.Target) string {
 func AddressOf(r store.Reader, g *model.TargetGroup, t *model.Target) (address, zone string) {
 	if g.Type == model.TargetIP {
 		ip, _ := netip.ParseAddr(t.Target) // it was checked
-		for s := range store.Subnets.By(r, "vpc", g.VPC) {
+		for s := range store.SubnetsByVPC.All(r, g.VPC) {
 			if s.CIDR.Contains(ip) || s.IPv6.CIDR.Contains(ip) {
 				zone = s.Zone
 			}
@@ -116,7 +116,7 @@ func ReportNode(tx *store.Tx, host string, r NodeReport) error {
 		errs = append(errs, store.BalancerNodes.Put(tx, &next))
 	}
 	for _, g := range GroupsOf(tx, n.Balancer) {
-		for t := range store.Targets.By(tx, "group", g.ID) {
+		for t := range store.TargetsByGroup.All(tx, g.ID) {
 			next := *t
 			next.Seen = seenBy(tx, n.Balancer, t)
 			delete(next.Seen, n.ID)

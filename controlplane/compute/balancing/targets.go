@@ -122,7 +122,7 @@ func TargetGone(tx *store.Tx, id string) error {
 func isInstance(t *model.Target) bool { return len(t.Target) > 2 && t.Target[:2] == "i-" }
 
 func targetsOf(r store.Reader, group, target string) (out []*model.Target) {
-	for t := range store.Targets.By(r, "target", target) {
+	for t := range store.TargetsByTarget.All(r, target) {
 		if t.Group == group {
 			out = append(out, t)
 		}
@@ -132,10 +132,10 @@ func targetsOf(r store.Reader, group, target string) (out []*model.Target) {
 
 // BalancerOf returns the ARN of the load balancer that forwards to a target group, empty if none does.
 func BalancerOf(r store.Reader, group string) string {
-	for l := range store.Listeners.By(r, "group", group) {
+	for l := range store.ListenersByGroup.All(r, group) {
 		return l.Balancer
 	}
-	for x := range store.ListenerRules.By(r, "group", group) {
+	for x := range store.ListenerRulesByGroup.All(r, group) {
 		if l := store.Listeners.Get(r, x.Listener); l != nil {
 			return l.Balancer
 		}
@@ -221,7 +221,7 @@ func seen(g *model.TargetGroup, byNode map[string]model.TargetSeen) Health {
 
 // Primary returns the interface by which an instance is a target: its first. Nil if it has none.
 func Primary(r store.Reader, instance string) *model.Interface {
-	for i := range store.Interfaces.By(r, "instance", instance) {
+	for i := range store.InterfacesByInstance.All(r, instance) {
 		if i.DeviceIndex == 0 {
 			return i
 		}

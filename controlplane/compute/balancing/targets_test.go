@@ -33,8 +33,8 @@ func TestHealthOfATargetFromRegistrationToRemoval(t *testing.T) {
 		after(errors.Join(
 			store.LoadBalancers.Put(tx, &model.LoadBalancer{ID: balancer, Name: "web"}),
 			store.Listeners.Put(tx, &model.Listener{ID: "listener", Balancer: balancer, Actions: forward}),
-			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "one", Balancer: balancer, Host: "host"}),
-			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "two", Balancer: balancer, Host: "host"}),
+			store.BalancerNodes.Put(tx, &model.NetworkNode{ID: "one", Balancer: balancer, Host: "host"}),
+			store.BalancerNodes.Put(tx, &model.NetworkNode{ID: "two", Balancer: balancer, Host: "host"}),
 		), "initial Elb.RegistrationInProgress")
 
 		up, down := model.TargetSeen{State: balancing.Healthy}, model.TargetSeen{State: balancing.Unhealthy, Reason: "Target.Timeout"}

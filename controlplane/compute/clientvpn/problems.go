@@ -14,7 +14,7 @@ import (
 const expiryNotice = 30 * 24 * time.Hour
 
 // ServerProblem says why an endpoint's server does not run, or returns "". The argument is a result of lifecycle.VPNServer.
-func ServerProblem(server *model.NATGateway) string {
+func ServerProblem(server *model.NetworkNode) string {
 	switch {
 	case server == nil:
 		return "The endpoint has no target network. Associate a subnet with it."
@@ -42,7 +42,7 @@ func Problems(r store.Reader, e *model.ClientVPNEndpoint, now time.Time) (out []
 				route.Destination, route.Subnet, server.Subnet))
 		}
 	}
-	if e.LogGroup != "" && !store.LogGroups.Has(r, "name", store.Key(e.Account, e.Region, e.LogGroup)) {
+	if e.LogGroup != "" && !store.LogGroupsByName.Has(r, store.Key(e.Account, e.Region, e.LogGroup)) {
 		out = append(out, fmt.Sprintf("Connections are not logged, because the log group %s does not exist. Create it.", e.LogGroup))
 	}
 	return append(out, certificateProblems(r, e, now)...)

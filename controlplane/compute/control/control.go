@@ -61,11 +61,11 @@ func (c *Control) loops() []reconcile.Loop {
 			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
 				return lifecycle.ReconcileReservation(tx, c.Placement, id)
 			})},
-		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
-		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
-		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
-		{Name: "VPC endpoint node", Keys: keysOf(store.EndpointNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
-		{Name: "Client VPN target network", Keys: keysOf(store.ClientVPNNodes, func(n *model.NATGateway) string { return n.ID }), Do: reconcileNAT},
+		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
+		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
+		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
+		{Name: "VPC endpoint node", Keys: keysOf(store.EndpointNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
+		{Name: "Client VPN target network", Keys: keysOf(store.ClientVPNNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
 		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
@@ -161,7 +161,7 @@ func hintInstance(v store.View, w store.Write, hint func(string)) {
 		hint(b.Instance)
 	}
 	if was, is, _ := store.Hosts.In(w); was != nil && is == nil {
-		for b := range store.Boots.By(v, "host", was.ID) {
+		for b := range store.BootsByHost.All(v, was.ID) {
 			hint(b.Instance)
 		}
 	}

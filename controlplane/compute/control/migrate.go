@@ -12,7 +12,7 @@ import (
 // migrations yields the boots that guests move to.
 func migrations(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for b := range store.Boots.By(v, "waiting", "incoming") {
+		for b := range store.BootsByWaiting.All(v, "incoming") {
 			if !yield(b.ID) {
 				return
 			}

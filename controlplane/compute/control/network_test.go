@@ -31,7 +31,7 @@ func TestNetworksLive(t *testing.T) {
 			return errors.Join(
 				store.Subnets.Put(tx, &model.Subnet{ID: "subnet-1", Owned: owned, VPC: "vpc-1", Zone: "ra", VNI: 5000}),
 				store.Interfaces.Put(tx, &model.Interface{ID: "eni-1", Owned: owned, VPC: "vpc-1", Subnet: "subnet-1", MAC: "x", Kind: "nat_gateway"}),
-				store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-1", Owned: owned, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-1", State: model.NATPending}),
+				store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", Owned: owned, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-1", State: model.NATPending}),
 				store.Peerings.Put(tx, &model.Peering{ID: "pcx-1", Owned: owned, Requester: side, Accepter: side, State: model.PeeringPending, Expires: tx.Now().Add(lifecycle.PeeringWaits)}),
 			)
 		})

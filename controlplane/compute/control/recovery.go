@@ -24,11 +24,11 @@ func (c *Control) lost(v store.View) iter.Seq[string] {
 			}
 			return true
 		}
-		if !each(store.Boots.By(v, "waiting", "fenced")) {
+		if !each(store.BootsByWaiting.All(v, "fenced")) {
 			return
 		}
 		for h := range store.Hosts.List(v) { // without shared storage nothing of a host can be started elsewhere
-			if h.Storage != "" && c.fenced(h.ID) && !each(store.Boots.By(v, "host", h.ID)) {
+			if h.Storage != "" && c.fenced(h.ID) && !each(store.BootsByHost.All(v, h.ID)) {
 				return
 			}
 		}

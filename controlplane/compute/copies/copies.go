@@ -132,7 +132,7 @@ func Repositories(r store.Reader, without string) map[string]bool {
 
 // volumesOn returns the volumes whose data is on a host.
 func volumesOn(r store.Reader, host string) (out []*model.Volume) {
-	for v := range store.Volumes.By(r, "host", host) {
+	for v := range store.VolumesByHost.All(r, host) {
 		if v.Holder() == host && v.State != model.VolumeDeleting {
 			out = append(out, v)
 		}

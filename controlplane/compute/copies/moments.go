@@ -27,7 +27,7 @@ func Ancestors(r store.Reader, v *model.Volume) []string {
 
 	// A backup's snapshot has the tags of its volume.
 	var all []string
-	for s := range store.Snapshots.By(r, "account", v.Account) {
+	for s := range store.SnapshotsByAccount.All(r, v.Account) {
 		if s.Tags[model.TagOrigin] == origin && s.Volume != v.ID && s.Volume != origin && !slices.Contains(all, s.Volume) {
 			all = append(all, s.Volume)
 		}
@@ -65,7 +65,7 @@ func Points(r store.Reader, v *model.Volume) (points []Point) {
 	var unused []*model.Snapshot
 	waited, taken := map[string]bool{}, map[string]bool{} // by backup
 	for _, id := range append([]string{v.ID}, ancestors...) {
-		for s := range store.Snapshots.By(r, "volume", id) {
+		for s := range store.SnapshotsByVolume.All(r, id) {
 			inBackup := s.Backup != ""
 			switch {
 			case id != v.ID && (taken[s.Backup] || !s.Created.Before(v.Created) && !waited[s.Backup]):

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -92,8 +93,8 @@ const (
 // Set stores the operator's choice for a zone. An empty vendor means all vendors, and replaces the zone's other settings.
 // It refuses a model that no host of the zone can run.
 func Set(tx *store.Tx, zone, vendor, name string, features []string) error {
-	if !tx.Knows(10) {
-		return apierr.New("UnsupportedOperation", "a CPU model can be set only after all servers have been upgraded; see `mica cluster upgrade`")
+	if !tx.Knows(schema.CPUModels) {
+		return store.ErrUpgrading
 	}
 	if len(features) > 0 && (name == Automatic || name == Current || name == model.CPUOfHost) {
 		return apierr.New("InvalidParameterCombination", "features can be added only to a named CPU model, not to %q", name)

@@ -12,11 +12,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// leaderWait is how long an agent is kept waiting for a leader before it gets the answer that there
-// is none.
+// leaderWait is how long an agent waits for a leader to be elected before it is told that there is no leader.
 const leaderWait = 2 * time.Second
 
-// prove checks that a caller is the host that it says it is.
+// prove checks that a caller is the host that it claims to be.
 func (s *Server) prove(ctx context.Context, host string) error {
 	if s.HostOf == nil {
 		return nil
@@ -27,8 +26,8 @@ func (s *Server) prove(ctx context.Context, host string) error {
 	return nil
 }
 
-// admit registers a host, or returns where it is to go instead. That it was written, or
-// that there was nothing to write, shows that this server leads.
+// admit registers a host, or returns a redirect to another server. A successful registration proves that this server is
+// the leader, even if it had nothing to write.
 func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redirect, error) {
 	for {
 		if elsewhere := s.redirect(ctx); elsewhere != nil {
@@ -39,7 +38,7 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 		go func() {
 			defer close(moved)
 			select {
-			case <-s.displaced(own): // a write may wait long for others that have gone
+			case <-s.displaced(own): // a write can block for a long time if the other servers are gone
 				cancel()
 			case <-own.Done():
 			}
@@ -53,8 +52,8 @@ func (s *Server) admit(ctx context.Context, hello *agentpb.Hello) (*agentpb.Redi
 	}
 }
 
-// redirect returns where an agent is to go, nil if it is right here. Only the leader serves
-// agents: leases are in its memory, and what hosts report it alone can write.
+// redirect returns a redirect to the leader, or nil if this server is the leader. Only the leader serves agents,
+// because leases are in its memory and only the leader can write the hosts' reports.
 func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	if s.Leader == nil {
 		return nil
@@ -79,7 +78,7 @@ func (s *Server) redirect(ctx context.Context) *agentpb.Redirect {
 	}
 }
 
-// displaced returns a channel that is closed when this server serves agents no more.
+// displaced returns a channel that is closed when this server stops serving agents.
 func (s *Server) displaced(ctx context.Context) <-chan struct{} {
 	over := make(chan struct{})
 	if s.Leader == nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Adoption reads what a stray guest's host knows of it as rows. One that has ended is adopted
-// as a stopped instance.
+// Adoption converts a host's information about a stray guest to rows. A guest that has ended is adopted as a stopped
+// instance.
 func (s *Server) Adoption(stray *model.Stray) (*lifecycle.Adoption, error) { return adoption(stray) }
 
 func adoption(stray *model.Stray) (*lifecycle.Adoption, error) {
@@ -85,7 +85,7 @@ func attachedAs(stray *model.Stray, in *agentpb.Volume, d *agentpb.Disk) model.V
 	return v
 }
 
-// addr reads an address; what is none is the zero Addr.
+// addr parses an IP address. It returns the zero Addr if the text is invalid.
 func addr(text string) netip.Addr {
 	a, _ := netip.ParseAddr(text)
 	return a

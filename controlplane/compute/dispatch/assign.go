@@ -15,11 +15,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// assigner makes items of rows.
+// assigner builds assignment items from rows.
 type assigner struct {
 	r    store.Reader
-	host string // whose they are; empty for what many hosts have
-	// items are what the host has, and needs the names of the shared ones that it needs.
+	host string // the host that receives the items; empty for shared items
+	// items contains the host's own items, and needs contains the names of the shared items that it needs.
 	items map[string]*agentpb.Item
 	needs map[string]bool
 }
@@ -29,8 +29,8 @@ func (a *assigner) put(key string, item *agentpb.Item) {
 	a.items[key] = item
 }
 
-// because puts what the host has because of a row, and reports whether there is such a row of
-// this host.
+// because adds the items that the host receives because of a row, and reports whether the row exists and concerns this
+// host.
 func (a *assigner) because(of source) bool {
 	switch of.kind {
 	case ofBoots:
@@ -76,16 +76,16 @@ func (a *assigner) because(of source) bool {
 	return true
 }
 
-// boots puts an instance's boot on this host: the newest, unless that is released. The host was
-// done with older ones before it began the newest, and says nothing of them any more.
+// boots adds the newest boot of an instance on this host, unless that boot is released. The host finished older boots
+// before it started the newest boot, and no longer reports on them.
 func (a *assigner) boots(instance string) (there bool) {
 	var released int64
-	for b := range store.Boots.By(a.r, "instance", instance) {
+	for b := range store.BootsByInstance.All(a.r, instance) {
 		if b.Host == a.host && b.Phase >= model.PhaseReleased {
 			released = max(released, b.Epoch)
 		}
 	}
-	for b := range store.Boots.By(a.r, "instance", instance) {
+	for b := range store.BootsByInstance.All(a.r, instance) {
 		if b.Host != a.host {
 			continue
 		}
@@ -107,8 +107,8 @@ func (a *assigner) boots(instance string) (there bool) {
 	return there
 }
 
-// shared makes an item that many hosts have. They need others with it, and the interfaces of
-// some VPCs are to be put into it.
+// shared builds an item that many hosts receive. It also returns the names of the other shared items that those hosts
+// need, and the VPCs whose interfaces must be merged into the item.
 func (a *assigner) shared(name string) (item *agentpb.Item, needs, in []string) {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
@@ -147,12 +147,12 @@ func (a *assigner) volume(v *model.Volume, incoming bool) {
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// origin says what snapshot a volume begins as.
+// origin sets the snapshot from which a volume is created.
 func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	if v.ImageDigest != "" || v.SnapshotID == "" {
 		return
 	}
-	out.Snapshot, out.Loading = v.SnapshotID, v.Loading // without the key too: an empty volume in its place would be worse than none
+	out.Snapshot, out.Loading = v.SnapshotID, v.Loading // even without a key: an empty volume would be worse than none
 	out.Restored, out.Fetch = v.Restore != "", v.Restore == model.RestoreFetching
 	if s := store.Snapshots.Get(a.r, v.SnapshotID); s != nil {
 		out.SnapshotKey = plainKey(s)
@@ -163,7 +163,7 @@ func (a *assigner) origin(v *model.Volume, out *agentpb.Volume) {
 	}
 }
 
-// peerWith says from which host this host reads a volume's snapshot, or nil if it reads its own repository.
+// peerWith returns the host from which this host reads a volume's snapshot, or nil if it reads its own repository.
 func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRepository {
 	if !v.Loading && v.Made { // a root volume reads its UEFI variables until its first guest runs
 		return nil
@@ -177,13 +177,13 @@ func (a *assigner) peerWith(v *model.Volume, s *model.Snapshot) *agentpb.PeerRep
 	return nil
 }
 
-// elsewhere is what a host has of a volume that is another's: the file that is copied there, or one
-// that is to go.
+// elsewhere adds a volume that belongs to another host, but of which this host has a file. The file is either the
+// source of a copy, or must be deleted.
 func (a *assigner) elsewhere(v *model.Volume) {
 	out := &agentpb.Volume{Id: v.ID, ImageDigest: v.ImageDigest, SizeGib: int32(v.SizeGiB), Exists: true, Encrypted: v.KMSKey != ""}
 	if v.From == a.host {
 		out.To, out.Label = v.Host, toLabel(v)
-		if v.Loading { // its file is completed before it goes
+		if v.Loading { // the file must finish loading before it is copied
 			a.origin(v, out)
 		}
 	} else {
@@ -192,8 +192,8 @@ func (a *assigner) elsewhere(v *model.Volume) {
 	a.put("volume/"+v.ID, &agentpb.Item{Value: &agentpb.Item_Volume{Volume: out}})
 }
 
-// want says what the host is to do with a boot. One of an older epoch is to go, and one
-// that has ended never runs again.
+// want returns the action that the host must take for a boot. A boot of an older epoch is destroyed, and a boot that
+// has ended never runs again.
 func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 	if b.Incoming() {
 		return agentpb.Boot_WANT_RUNNING
@@ -213,7 +213,7 @@ func want(r store.Reader, b *model.Boot, i *model.Instance) agentpb.Boot_Want {
 func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 	key := "boot/" + i.ID
 	if other := a.items[key]; other != nil && other.GetBoot().Epoch > b.Epoch {
-		return // the agent ends what is left of older epochs before it starts this one
+		return // the agent ends the guests of older epochs before it starts the newer boot
 	}
 	out := &agentpb.Boot{
 		InstanceId: i.ID, Epoch: b.Epoch, Want: want(a.r, b, i), RebootCount: i.RebootCount,
@@ -241,8 +241,8 @@ func (a *assigner) boot(b *model.Boot, i *model.Instance) {
 	a.put(key, &agentpb.Item{Value: &agentpb.Item_Boot{Boot: out}})
 }
 
-// disks are the volumes that a guest has besides its root. While it moves to another host it gets
-// none and loses none.
+// disks returns a guest's volumes other than the root volume. While the guest migrates, no disk is attached or
+// detached.
 func (a *assigner) disks(b *model.Boot, i *model.Instance) (out []*agentpb.Disk) {
 	volumes := lifecycle.DataVolumes(a.r, i)
 	if len(volumes) == 0 {
@@ -341,10 +341,10 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	out.Acls, out.Ipv6Cidrs = acls, texts(v.IPv6CIDRs())
 	out.Forwarders = a.forwarders(id)
 	gateways := map[string]bool{}
-	for g := range store.InternetGateways.By(a.r, "vpc", id) {
+	for g := range store.InternetGatewaysByVPC.All(a.r, id) {
 		gateways[g.ID], out.InternetGateway = true, true
 	}
-	for s := range store.Subnets.By(a.r, "vpc", id) {
+	for s := range store.SubnetsByVPC.All(a.r, id) {
 		subnet := &agentpb.Subnet{
 			Id: s.ID, Cidr: guestBlock(s).String(), Zone: s.Zone, Vni: int32(s.VNI), Acl: aclOf(s.ID),
 			Ipv6Cidr: ipv6Block(s), Ipv6Routes: a.ipv6Routes(s, gateways),
@@ -361,14 +361,14 @@ func (a *assigner) vpc(id string) *agentpb.Item {
 	return &agentpb.Item{Key: "vpc/" + id, Value: &agentpb.Item_Vpc{Vpc: out}}
 }
 
-// nic says what others than its host know of an interface, and whether it is in the VPC.
+// nic returns the facts that other hosts need about an interface, and whether the interface is in the VPC.
 func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 	n := store.Interfaces.Get(a.r, id)
 	if n == nil {
 		return a.strayNIC(vpc, id)
 	}
 	if n.VPC != vpc {
-		_, there = a.strayNIC(vpc, id) // which counts when the row is gone
+		_, there = a.strayNIC(vpc, id) // the stray's interface applies once the row is deleted
 		return out, there
 	}
 	if n.LAN != "" {
@@ -390,11 +390,10 @@ func (a *assigner) nic(vpc, id string) (out facts, there bool) {
 	return out, true
 }
 
-// whereIs returns the host that the interface's instance runs on, or that does its NAT
-// gateway's work, or nil.
+// whereIs returns the host that runs the interface's instance or NAT gateway, or nil.
 func (a *assigner) whereIs(n *model.Interface) *model.Host {
 	if n.Instance == "" {
-		if g := lifecycle.BoxOf(a.r, n.ID); g != nil {
+		if g := lifecycle.NodeOf(a.r, n.ID); g != nil {
 			return store.Hosts.Get(a.r, g.Host)
 		}
 		return nil
@@ -403,7 +402,7 @@ func (a *assigner) whereIs(n *model.Interface) *model.Host {
 	if i == nil {
 		return nil
 	}
-	for b := range store.Boots.By(a.r, "instance", i.ID) {
+	for b := range store.BootsByInstance.All(a.r, i.ID) {
 		if b.Epoch == i.Epoch && b.Phase < model.PhaseReleased {
 			return store.Hosts.Get(a.r, b.Host)
 		}
@@ -411,8 +410,8 @@ func (a *assigner) whereIs(n *model.Interface) *model.Host {
 	return nil
 }
 
-// group makes a group without its members. Hosts whose interfaces are in it have its rules, and
-// the members of groups that those name.
+// group builds a security group without its members. A host with an interface in the group receives its rules, and the
+// members of the groups that those rules refer to.
 func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in []string) {
 	g := store.SecurityGroups.Get(a.r, id)
 	if g == nil {
@@ -420,7 +419,7 @@ func (a *assigner) group(id string, rules bool) (item *agentpb.Item, needs, in [
 	}
 	out, named := &agentpb.Group{Id: id, VpcId: g.VPC}, map[string]bool{}
 	if rules {
-		for rule := range store.SecurityRules.By(a.r, "group", id) {
+		for rule := range store.SecurityRulesByGroup.All(a.r, id) {
 			switch {
 			case !rule.IPv6Only():
 				out.Rules = append(out.Rules, toRule(rule))

@@ -8,13 +8,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// sets keeps what this server's hosts are to have up to date with the state. It is made of
-// cells: what a host has because of one instance, what an interface is to the rest of its VPC,
-// a group that many hosts have. The store tells which rows a commit wrote, and each cell knows
-// which it has read. So a commit costs what it concerns, however much there is besides.
+// sets is a cache that keeps the assignments of this server's hosts up to date with the state. It consists of cells,
+// such as the items that a host receives because of one instance, an interface as the rest of its VPC sees it, or a
+// group that many hosts receive. The store reports which rows a commit wrote, and each cell records which rows it read.
+// The cost of a commit therefore depends only on the cells that it affects, not on the size of the state.
 type sets struct {
 	mu      sync.Mutex
-	feed    *store.Follower // nil: the state stands still
+	feed    *store.Follower // nil if the sets are computed for one fixed view
 	view    store.View
 	readers map[store.Mark]readers
 	stale   []cell
@@ -22,9 +22,9 @@ type sets struct {
 	shared  map[string]*shared
 	vpcs    map[string]*vpcSet
 	zones   map[string]*zoneSet
-	// unsettled are hosts that may need other shared items now.
+	// unsettled contains the hosts whose set of shared items may have changed.
 	unsettled map[*hostSet]struct{}
-	lost      bool // what was written is not known: all hosts begin again
+	lost      bool // changes were missed, so all hosts must start over
 }
 
 func newSets(v store.View) *sets {
@@ -34,13 +34,12 @@ func newSets(v store.View) *sets {
 	}
 }
 
-// Assignments returns everything a host is to have, by key. It is a function of the
-// state alone.
+// Assignments returns all items that are assigned to a host, by key. The result depends only on the state.
 func Assignments(v store.View, host string) map[string]*agentpb.Item {
 	return assignments(v, host, whole)
 }
 
-// FlatAssignments is Assignments for a host that takes the interfaces of its VPCs one by one.
+// FlatAssignments is like Assignments, for a host that receives the interfaces of its VPCs as individual items.
 func FlatAssignments(v store.View, host string) map[string]*agentpb.Item {
 	return assignments(v, host, flat)
 }
@@ -51,13 +50,13 @@ func assignments(v store.View, host string, as form) map[string]*agentpb.Item {
 	return out
 }
 
-// cell is something that is made of rows, and made again when one that it read was written.
+// cell is a value that is computed from rows, and is recomputed when a row that it read is written.
 type cell interface {
 	seen() *notes
 	make(s *sets)
 }
 
-// notes are what a cell has read.
+// notes records the rows and index keys that a cell has read.
 type notes struct {
 	marks []store.Mark
 	stale bool
@@ -65,8 +64,8 @@ type notes struct {
 
 func (n *notes) seen() *notes { return n }
 
-// readers are the cells that have read one thing: mostly few, but all interfaces of a VPC read
-// its row.
+// readers are the cells that have read one row or index key. There are usually few, but all interfaces of a VPC read
+// the VPC's row.
 type readers struct {
 	few  []cell
 	many map[cell]struct{}
@@ -98,14 +97,14 @@ func (r readers) without(c cell) readers {
 	return r
 }
 
-// look runs fn on the newest state, for a host or for none, and notes what the cell reads.
+// look runs fn on the latest state, and records what the cell reads. host is empty for a cell that belongs to no host.
 func (s *sets) look(c cell, host string, fn func(a *assigner)) {
 	var read store.Notes
 	fn(&assigner{r: s.view.Noting(&read), host: host, items: map[string]*agentpb.Item{}, needs: map[string]bool{}})
 	s.relate(c, read.Marks())
 }
 
-// relate remembers what a cell has read, instead of what it read before.
+// relate replaces the record of what a cell has read.
 func (s *sets) relate(c cell, now []store.Mark) {
 	n := c.seen()
 	before := n.marks
@@ -131,7 +130,7 @@ func (s *sets) relate(c cell, now []store.Mark) {
 	}
 }
 
-// soil has a cell made again.
+// soil marks a cell as stale, so that it is recomputed.
 func (s *sets) soil(c cell) {
 	if n := c.seen(); !n.stale {
 		n.stale = true
@@ -146,7 +145,7 @@ func (s *sets) run(db store.DB, stop <-chan struct{}) {
 	}
 }
 
-// turn goes to the newest state, and wakes the hosts that it concerns.
+// turn advances to the latest state, and wakes the sessions of the affected hosts.
 func (s *sets) turn() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -191,13 +190,13 @@ func (s *sets) touch(x store.Write) {
 	}
 }
 
-// renew makes again what is stale, until nothing is.
+// renew recomputes stale cells until none is left.
 func (s *sets) renew() {
 	for len(s.stale)+len(s.unsettled) > 0 {
 		if last := len(s.stale) - 1; last >= 0 {
 			c := s.stale[last]
 			s.stale[last] = nil
-			if s.stale = s.stale[:last]; c.seen().stale { // else it was dropped, or made meanwhile
+			if s.stale = s.stale[:last]; c.seen().stale { // otherwise it was dropped or already recomputed
 				c.make(s)
 			}
 			continue
@@ -209,14 +208,14 @@ func (s *sets) renew() {
 	}
 }
 
-// following are the sets of this server's hosts while it has any.
+// following holds the sets of this server's hosts while at least one host is connected.
 type following struct {
 	*sets
 	users int
 	stop  chan struct{}
 }
 
-// follow returns the sets of this server's hosts. done ends the caller's use of them.
+// follow returns the sets of this server's hosts. The caller must call done when it no longer uses them.
 func (s *Server) follow() (all *sets, done func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -150,7 +150,7 @@ func anyWrite(t *rapid.T, tx *store.Tx) error {
 		return write(tx, store.Peerings, gone || one.VPC == two.VPC, id, &model.Peering{ID: id, Requester: one, Accepter: two, State: rapid.SampledFrom([]string{model.PeeringActive, model.PeeringPending}).Draw(t, "state")})
 	case 15:
 		id := some(t, "nat")
-		return write(tx, store.NATGateways, gone, id, &model.NATGateway{ID: id, VPC: vpc, Subnet: subnet, Interface: "eni-" + id[4:], Host: host, State: rapid.SampledFrom([]string{model.NATAvailable, model.NATDeleting, model.NATDeleted}).Draw(t, "state")})
+		return write(tx, store.NATGateways, gone, id, &model.NetworkNode{ID: id, VPC: vpc, Subnet: subnet, Interface: "eni-" + id[4:], Host: host, State: rapid.SampledFrom([]string{model.NATAvailable, model.NATDeleting, model.NATDeleted}).Draw(t, "state")})
 	case 16:
 		s, err := toStray(host, &agentpb.KeptGuest{Phase: int32(rapid.IntRange(2, 5).Draw(t, "phase")), Boot: &agentpb.Boot{InstanceId: i, Interfaces: []*agentpb.Interface{{Id: eni, VpcId: "vpc-" + eni[4:], SubnetId: subnet, PrivateIp: "10.0.0.77", Groups: []string{group}}}}})
 		return errors.Join(err, write(tx, store.Strays, gone, s.ID, s))

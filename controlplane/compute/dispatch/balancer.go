@@ -16,8 +16,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// balancer describes a node's load balancer; nil for a row that is no node at work.
-func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balancer {
+// balancer describes a node's load balancer. It returns nil if the row is not an active load balancer node.
+func (a *assigner) balancer(node *model.NetworkNode, zone string) *agentpb.Balancer {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
 	if b == nil || !works(node) {
 		return nil
@@ -30,7 +30,7 @@ func (a *assigner) balancer(node *model.NATGateway, zone string) *agentpb.Balanc
 	for name, g := range b.LogGrants {
 		out.LogTokens[name] = g.Token
 	}
-	for l := range store.Listeners.By(a.r, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(a.r, b.ID) {
 		out.Listeners = append(out.Listeners, a.listener(l))
 	}
 	for _, g := range balancing.GroupsOf(a.r, b.ID) {
@@ -63,7 +63,7 @@ func (a *assigner) listener(l *model.Listener) *agentpb.Balancer_Listener {
 			out.Certificates = append(out.Certificates, []byte(c.Leaf+c.Chain+c.Key))
 		}
 	}
-	for _, rule := range slices.SortedFunc(store.ListenerRules.By(a.r, "listener", l.ID), func(x, y *model.ListenerRule) int { return x.Priority - y.Priority }) {
+	for _, rule := range slices.SortedFunc(store.ListenerRulesByListener.All(a.r, l.ID), func(x, y *model.ListenerRule) int { return x.Priority - y.Priority }) {
 		out.Routes = append(out.Routes, toRoute(rule))
 	}
 	out.Routes = append(out.Routes, toRoute(&model.ListenerRule{Actions: l.Actions}))
@@ -109,7 +109,7 @@ func (a *assigner) targetGroup(b *model.LoadBalancer, g *model.TargetGroup, zone
 		}
 	}
 	everywhere := balancing.CrossZone(b, g)
-	for t := range store.Targets.By(a.r, "group", g.ID) {
+	for t := range store.TargetsByGroup.All(a.r, g.ID) {
 		if address, in := balancing.AddressOf(a.r, g, t); address != "" {
 			out.Targets = append(out.Targets, &agentpb.Balancer_Target{
 				Id: balancing.Registration(t), Address: net.JoinHostPort(address, strconv.Itoa(t.Port)), Draining: !t.Drains.IsZero(),

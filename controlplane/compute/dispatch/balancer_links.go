@@ -14,7 +14,7 @@ import (
 // forwarders returns the load balancer nodes of a VPC that send with their clients' addresses. Every host of the VPC gets
 // them, so a target can migrate to any host.
 func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
-	for b := range store.LoadBalancers.By(a.r, "vpc", vpc) {
+	for b := range store.LoadBalancersByVPC.All(a.r, vpc) {
 		if !balancing.Forwards(a.r, b) {
 			continue
 		}
@@ -27,7 +27,7 @@ func (a *assigner) forwarders(vpc string) (out []*agentpb.Forwarder) {
 }
 
 // serviceLink describes the link of a PrivateLink endpoint's node. It is empty unless the endpoint is accepted.
-func (a *assigner) serviceLink(n *model.NATGateway) *agentpb.ServiceLink {
+func (a *assigner) serviceLink(n *model.NetworkNode) *agentpb.ServiceLink {
 	e, node := store.VPCEndpoints.Get(a.r, n.Endpoint), lifecycle.ServiceNode(a.r, n)
 	b := store.LoadBalancers.Get(a.r, n.ServiceBalancer)
 	if node == nil || b == nil || e.Acceptance != model.AcceptanceAccepted {

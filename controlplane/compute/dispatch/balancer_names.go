@@ -13,9 +13,9 @@ import (
 var affinityPercent = map[string]int32{"availability_zone_affinity": 100, "partial_availability_zone_affinity": 85}
 
 // balancerNames returns the load balancer's name for the interface of a node, unless DNS failover has removed the node.
-func (a *assigner) balancerNames(node *model.NATGateway, n *model.Interface) []*agentpb.Name {
+func (a *assigner) balancerNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	b := store.LoadBalancers.Get(a.r, node.Balancer)
-	if b == nil || !slices.ContainsFunc(balancing.NodesInDNS(a.r, b), func(o *model.NATGateway) bool { return o.ID == node.ID }) {
+	if b == nil || !slices.ContainsFunc(balancing.NodesInDNS(a.r, b), func(o *model.NetworkNode) bool { return o.ID == node.ID }) {
 		return nil
 	}
 	name := &agentpb.Name{Ip: n.PrivateIP.String(), PublicName: b.DNSName()}
@@ -23,7 +23,7 @@ func (a *assigner) balancerNames(node *model.NATGateway, n *model.Interface) []*
 		name.Ipv6Resource, name.Ipv6 = name.PublicName, []string{n.IPv6[0].IP.String()}
 	}
 	if name.AffinityPercent = affinityPercent[b.Settings["dns_record.client_routing_policy"]]; name.AffinityPercent > 0 {
-		for s := range store.Subnets.By(a.r, "vpc", b.VPC) {
+		for s := range store.SubnetsByVPC.All(a.r, b.VPC) {
 			if s.Zone == n.Zone {
 				name.AffinitySubnets = append(name.AffinitySubnets, s.CIDR.String())
 			}

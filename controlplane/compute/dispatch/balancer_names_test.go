@@ -23,7 +23,7 @@ func TestDNSFailoverAndAffinity(t *testing.T) {
 			b.Subnets = append(b.Subnets, model.BalancerSubnet{Subnet: zone, Zone: zone})
 			err = errors.Join(err,
 				store.Subnets.Put(tx, &model.Subnet{ID: zone, VPC: "vpc", Zone: zone, CIDR: netip.MustParsePrefix(fmt.Sprintf("10.0.%d.0/24", i))}),
-				store.BalancerNodes.Put(tx, &model.NATGateway{ID: zone, Balancer: arn, Subnet: zone, Host: "host", State: model.NATAvailable}))
+				store.BalancerNodes.Put(tx, &model.NetworkNode{ID: zone, Balancer: arn, Subnet: zone, Host: "host", State: model.NATAvailable}))
 		}
 		for address, state := range map[string]string{
 			"10.0.0.5": balancing.Healthy, "10.0.0.6": balancing.Healthy, "10.0.1.5": balancing.Healthy, "10.0.1.6": balancing.UnhealthyDraining,

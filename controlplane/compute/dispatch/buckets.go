@@ -26,7 +26,8 @@ type Buckets interface {
 
 var errNotYourTask = status.Error(codes.PermissionDenied, "the task is not assigned to this host")
 
-// admitToBuckets also makes sure that the state is current: an old one could lack a log, or a policy's new denial.
+// admitToBuckets authorizes a host to use the buckets. It also confirms that the state is current, because an old state
+// could lack a log, or a new denial in a policy.
 func (s *Server) admitToBuckets(ctx context.Context, host string) error {
 	if err := s.prove(ctx, host); err != nil {
 		return err
@@ -56,8 +57,8 @@ func bucketStatus(err error) error {
 	return status.Error(codes.Unavailable, err.Error())
 }
 
-// PutLog implements agentpb.ControlServer. A host's last lines arrive after its guest or node has left, so the host shows
-// the token from its assignment.
+// PutLog implements agentpb.ControlServer. A host's last lines arrive after its guest or node has left, so the host
+// proves its permission with the token from its assignment.
 func (s *Server) PutLog(ctx context.Context, in *agentpb.LogBatch) (*agentpb.Stored, error) {
 	if err := s.admitToBuckets(ctx, in.HostId); err != nil {
 		return nil, err

@@ -6,17 +6,17 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxPart is from which size on an update is sent in parts: both ends refuse a message above
-// maxMessage, and what a host with many guests is to have may be more than that.
+// maxPart is the size above which an update is sent in parts. Both ends refuse a message above maxMessage, and the
+// assignments of a host with many guests can exceed that limit.
 const maxPart = 2 << 20
 
-// sendUpdate sends an update, in parts if it is large and the host takes them.
+// sendUpdate sends an update. It splits a large update into parts if the host accepts parts.
 func sendUpdate(stream agentpb.Control_SessionServer, u *agentpb.Update, parts bool) error {
 	if !parts {
 		return stream.Send(&agentpb.ToAgent{Kind: &agentpb.ToAgent_Update{Update: u}})
 	}
 	put, del := u.Put, u.Del
-	u.Put, u.Del = nil, nil // what is left goes with each part
+	u.Put, u.Del = nil, nil // the remaining fields are sent with each part
 	defer func(all []*agentpb.Item) { u.Put, u.Del = all, del }(put)
 	for more := true; more; {
 		part := proto.CloneOf(u)

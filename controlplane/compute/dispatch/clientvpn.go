@@ -9,9 +9,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// clientVPN describes the server of a target network, and needs the flow logs of its interface. It returns nil for other
-// boxes, for a target network that is being removed, and for a suspended account.
-func (a *assigner) clientVPN(node *model.NATGateway, n *model.Interface) *agentpb.ClientVPN {
+// clientVPN describes the server of a target network, and marks the flow logs of its interface as needed. It returns
+// nil for other rows of lifecycle.BoxTables, for a target network that is being removed, and for a suspended account.
+func (a *assigner) clientVPN(node *model.NetworkNode, n *model.Interface) *agentpb.ClientVPN {
 	if node.ClientVPN == "" || !works(node) {
 		return nil
 	}
@@ -35,10 +35,10 @@ func (a *assigner) clientVPN(node *model.NATGateway, n *model.Interface) *agentp
 	return out
 }
 
-// vpnNodeOf returns the target network whose connection log or flow log a measurement has, or nil.
-func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NATGateway {
+// vpnNodeOf returns the target network whose connection log or flow log lines a measurement contains, or nil.
+func vpnNodeOf(r store.Reader, m *agentpb.Measurement) *model.NetworkNode {
 	if m.FlowLog != "" {
-		return store.ClientVPNNodes.First(r, "interface", m.Of)
+		return store.ClientVPNNodesByInterface.First(r, m.Of)
 	}
 	return store.ClientVPNNodes.Get(r, m.Of)
 }

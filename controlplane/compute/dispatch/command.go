@@ -28,14 +28,14 @@ func (s *Server) Programs() map[string]string {
 	return out
 }
 
-// Connected says whether a host has a session here.
+// Connected reports whether a host has a session with this server.
 func (s *Server) Connected(host string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.sessions[host] != nil
 }
 
-// Command asks a host for something that is no state, and waits for its reply.
+// Command sends a host a request that is not part of the state, and waits for the reply.
 func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error) {
 	s.mu.Lock()
 	ses := s.sessions[host]
@@ -83,8 +83,8 @@ func (s *session) answer(r *agentpb.Reply) {
 	}
 }
 
-// Console returns what a guest wrote to its serial port: what was last kept, or with
-// latest what is there now.
+// Console returns a guest's serial console output and its timestamp. It returns the last saved output or, if latest is
+// set, the current output.
 func (s *Server) Console(ctx context.Context, host, instance string, latest bool) ([]byte, time.Time, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_ConsoleOutput{ConsoleOutput: &agentpb.ConsoleOutput{InstanceId: instance, Latest: latest}}})
 	if err != nil {
@@ -93,7 +93,7 @@ func (s *Server) Console(ctx context.Context, host, instance string, latest bool
 	return r.Data, time.Unix(0, r.AtUnixNano).UTC(), nil
 }
 
-// Variables returns those of the firmware of an instance's guest, in EC2's form.
+// Variables returns the UEFI variables of an instance's guest, in EC2's format.
 func (s *Server) Variables(ctx context.Context, host, instance string) ([]byte, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_ReadVariables{ReadVariables: &agentpb.ReadVariables{InstanceId: instance}}})
 	if err != nil {
@@ -108,8 +108,8 @@ func (s *Server) Screenshot(ctx context.Context, host, instance string) ([]byte,
 	return r.GetData(), err
 }
 
-// Explain returns what a host has of an instance: domain XML, links, rules, and the
-// commands that show them, as JSON.
+// Explain returns a host's details about an instance as JSON: the domain XML, links and rules, and the commands that
+// show them.
 func (s *Server) Explain(ctx context.Context, host, instance string) ([]byte, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Explain{Explain: &agentpb.ExplainBoot{InstanceId: instance}}})
 	if err != nil {
@@ -118,8 +118,7 @@ func (s *Server) Explain(ctx context.Context, host, instance string) ([]byte, er
 	return r.Data, nil
 }
 
-// Probe has a host send one packet in an interface's place, and returns what its kernel
-// did with it.
+// Probe has a host send one packet on behalf of an interface, and returns what the host's kernel did with the packet.
 func (s *Server) Probe(ctx context.Context, host string, p *agentpb.Probe) (*agentpb.ProbeResult, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Probe{Probe: p}})
 	if err != nil {
@@ -132,14 +131,13 @@ func (s *Server) Probe(ctx context.Context, host string, p *agentpb.Probe) (*age
 	return out, nil
 }
 
-// BeginWatch has a host look out for a probe. When it returns, nothing of the probe can be
-// missed there.
+// BeginWatch has a host start watching for a probe. After it returns, that host cannot miss any packet of the probe.
 func (s *Server) BeginWatch(ctx context.Context, host string, w *agentpb.Watch) error {
 	_, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_Watch{Watch: w}})
 	return err
 }
 
-// EndWatch ends a watch, and returns what became of the probe on that host.
+// EndWatch ends a watch, and returns what happened to the probe on that host.
 func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch) (*agentpb.WatchResult, error) {
 	r, err := s.Command(ctx, host, &agentpb.Command{Kind: &agentpb.Command_EndWatch{EndWatch: w}})
 	if err != nil {
@@ -152,7 +150,8 @@ func (s *Server) EndWatch(ctx context.Context, host string, w *agentpb.EndWatch)
 	return out, nil
 }
 
-// Tunnel is a guest's console or screen, or a connection into a VPC: Read gives what the guest writes, Write goes to it.
+// Tunnel is a byte stream to a guest's console or screen, or a connection into a VPC. Read returns data from the guest,
+// and Write sends data to the guest.
 type Tunnel struct {
 	stream agentpb.Control_TunnelServer
 	rest   []byte
@@ -188,7 +187,7 @@ func (s *Server) OpenGuestStream(ctx context.Context, host string, script *agent
 	})
 }
 
-// open has a host dial back with a tunnel that the command names.
+// open sends the command that ask builds for a new tunnel name, and waits for the host to dial back with that name.
 func (s *Server) open(ctx context.Context, host string, ask func(tunnel string) *agentpb.Command) (io.ReadWriteCloser, error) {
 	name, ch := rand.Text(), make(chan *Tunnel, 1)
 	s.mu.Lock()
@@ -221,7 +220,7 @@ func (s *Server) Tunnel(stream agentpb.Control_TunnelServer) error {
 		return err
 	}
 	s.mu.Lock()
-	ch := s.tunnels[first.Tunnel] // a name that cannot be guessed, told to one host alone
+	ch := s.tunnels[first.Tunnel] // the name is unguessable, and only one host was told it
 	delete(s.tunnels, first.Tunnel)
 	s.mu.Unlock()
 	if ch == nil {

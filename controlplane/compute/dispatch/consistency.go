@@ -9,15 +9,15 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// A full look is the judge of what was kept up to date. It goes to one host after the other, so
-// rarely that nobody notices.
+// The consistency check compares the cached assignments with a full computation. It checks one host at a time, and
+// rarely enough to add no noticeable load.
 const (
-	judgeEach  = time.Hour // how often a host's turn comes, if the looks are quick
-	judgeShare = 200       // of this much time one part goes to looks
+	judgeEach  = time.Hour // how often each host is checked, if the checks are fast
+	judgeShare = 200       // the checks use at most 1/judgeShare of the time
 )
 
-// judge compares hosts' sets with full looks until stop is closed. A difference is a mistake in
-// the program: it is counted and told, and all hosts begin again.
+// judge compares the hosts' sets with full computations until stop is closed. A difference is a bug. It is counted and
+// logged, and all hosts start over.
 func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 	last, pause := "", time.Minute
 	for {
@@ -42,7 +42,7 @@ func (s *sets) judge(log *slog.Logger, found func(), stop <-chan struct{}) {
 	}
 }
 
-// after returns the host whose turn it is after another, and how many there are.
+// after returns the host to check after the host last, and the number of hosts.
 func (s *sets) after(last string) (*hostSet, int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -57,7 +57,7 @@ func (s *sets) after(last string) (*hostSet, int) {
 	return s.hosts[ids[i%len(ids)]], len(ids)
 }
 
-// compare returns the keys under which a host has something else than the state says.
+// compare returns the keys whose cached items for a host differ from a full computation.
 func (s *sets) compare(h *hostSet) (differs []string) {
 	have, view, here := s.all(h)
 	if !here {
@@ -78,7 +78,7 @@ func (s *sets) compare(h *hostSet) (differs []string) {
 	return differs
 }
 
-// lose has all hosts begin again.
+// lose makes all hosts start over with a complete update.
 func (s *sets) lose() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -17,9 +17,11 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Keys of encrypted volumes and snapshots are in no assignment: hosts write those down. A host asks for one when it needs it.
+// Assignments never contain the keys of encrypted volumes and snapshots, because hosts save assignments to disk. A host
+// requests a key when it needs the key.
 
-// plainKey is what an assignment has of a snapshot's key: that of an encrypted one is asked for.
+// plainKey returns the snapshot key to include in an assignment. It is nil for a KMS-encrypted snapshot, whose key the
+// host must request.
 func plainKey(s *model.Snapshot) []byte {
 	if s.KMSKey != "" {
 		return nil
@@ -27,8 +29,8 @@ func plainKey(s *model.Snapshot) []byte {
 	return s.Key
 }
 
-// Key implements agentpb.ControlServer. A host gets the keys of what it has something to do with, by the state and not
-// by its word, for as long as the KMS key can be used.
+// Key implements agentpb.ControlServer. A host gets only the keys of the volumes and snapshots that it uses according
+// to the state, not according to its own claim, and only while the KMS key is usable.
 func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.DataKey, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err
@@ -37,7 +39,7 @@ func (s *Server) Key(ctx context.Context, in *agentpb.KeyRequest) (*agentpb.Data
 		return nil, status.Error(codes.Unimplemented, "this server does not provide data keys")
 	}
 	if s.Confirm != nil {
-		if err := s.Confirm(ctx); err != nil { // one that leads no more may not know that a key was disabled
+		if err := s.Confirm(ctx); err != nil { // a deposed leader may not know that a key was disabled
 			return nil, status.Error(codes.Unavailable, err.Error())
 		}
 	}
@@ -85,9 +87,9 @@ func dataKey(r store.View, keys *seal.Keyring, host, id string) ([]byte, error) 
 	return envelope.DataKey(r, keys, s.Key)
 }
 
-// comes reports whether a volume's guest moves to a host.
+// comes reports whether a volume's instance has an unreleased boot on a host, as it does while migrating to that host.
 func comes(r store.View, v *model.Volume, host string) bool {
-	for b := range store.Boots.By(r, "instance", v.Instance) {
+	for b := range store.BootsByInstance.All(r, v.Instance) {
 		if b.Host == host && b.Phase < model.PhaseReleased {
 			return true
 		}
@@ -95,17 +97,18 @@ func comes(r store.View, v *model.Volume, host string) bool {
 	return false
 }
 
-// uses reports whether a host makes a snapshot, copies it, removes it or others of its line, or has a volume that begins as it.
+// uses reports whether a host needs a snapshot's key. It does if it creates, copies or deletes the snapshot, works on
+// another snapshot of the same line, or has a volume that was created from the snapshot.
 func uses(r store.View, s *model.Snapshot, host string) bool {
 	if s.Busy() && s.Host == host {
 		return true
 	}
-	for x := range store.Snapshots.By(r, "busy", host) {
+	for x := range store.SnapshotsByBusy.All(r, host) {
 		if x.Source == s.ID || x.Line == s.Line {
 			return true
 		}
 	}
-	for v := range store.Volumes.By(r, "host", host) {
+	for v := range store.VolumesByHost.All(r, host) {
 		if v.SnapshotID == s.ID {
 			return true
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -15,7 +16,7 @@ func (s *Server) reportDevices(ctx context.Context, ses *session, status *agentp
 	if status != nil {
 		ses.devices = status
 	}
-	if ses.devices == nil || !s.DB.Stale().Knows(lifecycle.DeviceSchema) {
+	if ses.devices == nil || !s.DB.Stale().Knows(schema.Devices) {
 		return nil
 	}
 	var found []model.FoundDevice

@@ -1,6 +1,5 @@
-// Package dispatch serves the agents: it sends each host its assignments and writes
-// what hosts report. It decides nothing: what a report makes of an instance is the
-// lifecycle package's.
+// Package dispatch serves the agents. It sends each host its assignments, and writes the hosts' reports to the state.
+// It makes no decisions: package lifecycle decides how a report changes an instance.
 package dispatch
 
 import (
@@ -22,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/internal/crypto/seal"
@@ -33,42 +33,43 @@ type Server struct {
 	agentpb.UnimplementedControlServer
 	DB    store.DB
 	Log   *slog.Logger
-	Name  string        // of this server
-	Lease time.Duration // a host without a word for this long is down
-	// Confirm returns nil if this server led after the call began. Hosts get no leases
-	// without it. What it may not rest on: answers to questions of before the call.
+	Name  string        // this server's name
+	Lease time.Duration // a host that sends nothing for this long is marked as down
+	// Confirm returns nil if this server was the leader at some time after the call began. It must not rely on replies
+	// to leadership checks that were sent before the call. If Confirm is nil, hosts get no leases.
 	Confirm func(context.Context) error
-	// Leader says whether this server serves agents, else which address does, if that is
-	// known; changed is closed when the answer may be another. Nil: it always serves.
+	// Leader reports whether this server serves agents and, if it does not, the leader's address if that is known.
+	// changed is closed when the result may have changed. If Leader is nil, this server always serves agents.
 	Leader func() (here bool, leader string, changed <-chan struct{})
-	// HostOf returns the host that a call is proven to come from. Nil, or false, is for
-	// callers on this machine, whose word is good.
+	// HostOf returns the authenticated host that made a call. If HostOf is nil or returns false, the caller is on this
+	// machine, and the host ID that it claims is trusted.
 	HostOf func(ctx context.Context) (host string, proven bool)
 
-	// Role gives out what the guests of an instance have by its profile. Nil: there are no roles.
+	// Role issues the credentials for an instance's instance profile. If it is nil, the server provides no roles.
 	Role func(tx *store.Tx, i *model.Instance) (*agentpb.RoleCredentials, error)
-	// SentKeys returns the SSH keys that were sent to an instance's guest. Nil: there are none.
+	// SentKeys returns the SSH keys that were sent to an instance with Instance Connect. If it is nil, the server
+	// provides no such keys.
 	SentKeys func(r store.Reader, i *model.Instance) (*agentpb.ConnectKeysReply, error)
-	// SnapshotQuota limits imports. Nil: there is no limit.
+	// SnapshotQuota limits imports. If it is nil, there is no limit.
 	SnapshotQuota lifecycle.SnapshotQuota
-	// Keys seal the keys of encrypted volumes. Nil: there are none.
+	// Keys seals the data keys of encrypted volumes. If it is nil, the server provides no data keys.
 	Keys *seal.Keyring
-	// Metrics keeps what hosts measure. Nil: nothing does.
+	// Metrics stores the hosts' measurements. If it is nil, they are not stored.
 	Metrics metric.Store
 	// Operator is the account that owns the metrics of the hosts themselves.
 	Operator string
-	// Lines adds to a stream of a log group. Nil: what hosts send for those is dropped.
+	// Lines appends events to a stream of a log group. If it is nil, the hosts' lines for log groups are dropped.
 	Lines func(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error
 	// Buckets serves hosts' logs, imports and exports. It is nil if the server stores no objects.
 	Buckets Buckets
 
-	// Visitors takes guests' connections to the API, and Authorities says whom its clients are to
-	// trust (PEM). Nil: guests have no way there.
+	// Visitors accepts guests' connections to the API, and Authorities returns the CA certificates (PEM) that the
+	// guests' clients must trust. If Visitors is nil, guests cannot reach the API.
 	Visitors    *Visitors
 	Authorities func() []byte
 
 	roll        roll
-	cloud       atomic.Pointer[string] // the id in history, once there is one
+	cloud       atomic.Pointer[string] // the cluster ID that history has computed, or nil
 	differences atomic.Int64
 
 	mu       sync.Mutex
@@ -76,24 +77,24 @@ type Server struct {
 	sessions map[string]*session // by host
 	seen     map[string]time.Time
 	tunnels  map[string]chan *Tunnel
-	watching time.Time // since when Watch runs; zero while it does not
+	watching time.Time // when Watch started; zero while it is not running
 	asked    map[*session]uint64
 	asking   bool
 }
 
-// Differences returns how often a full look at the state found that a host was sent something else:
-// never, if the program has no mistake.
+// Differences returns how often the consistency check found that a host's assignments differed from the state. A value
+// other than zero indicates a bug.
 func (s *Server) Differences() int64 { return s.differences.Load() }
 
 // session is one connected host.
 type session struct {
 	host    string
 	program string                // the agent's version
-	out     chan *agentpb.ToAgent // commands; updates go by the sender itself
+	out     chan *agentpb.ToAgent // commands and leases; the sender writes updates directly
 	gone    <-chan struct{}
-	// parts says that the host takes large updates in parts.
+	// parts means that the host accepts large updates in parts.
 	parts bool
-	// form is how the host takes the interfaces of VPCs.
+	// form is the form in which the host receives the interfaces of VPCs.
 	form form
 	// replaced is closed when the host has a newer session.
 	replaced chan struct{}
@@ -101,14 +102,14 @@ type session struct {
 	mu      sync.Mutex
 	last    uint64
 	waiting map[uint64]chan *agentpb.Reply
-	// sent is when this server first saw a boot committed: for its timeline, until the
-	// host's first report of it is written.
+	// sent records when this server first saw each boot committed, for the boot's timeline. An entry is kept until the
+	// host reports that the boot runs or has ended.
 	sent map[string]time.Time
-	// kept are the guests that the host has and the state does not know, as last reported, and
-	// whether that was written.
+	// kept is the host's latest report of the guests that the state does not know. keptWritten is set once that report
+	// has been written.
 	kept        *agentpb.KeptGuests
 	keptWritten bool
-	devices     *agentpb.HostStatus // whose devices are not written yet; see reportDevices
+	devices     *agentpb.HostStatus // a status whose devices are not written yet; see reportDevices
 }
 
 func newSession(host string, gone <-chan struct{}) *session {
@@ -118,10 +119,10 @@ func newSession(host string, gone <-chan struct{}) *session {
 	}
 }
 
-// errRemoved is the answer to a host that the operator took out of the cluster.
+// errRemoved is returned to a host that the operator has removed from the cluster.
 var errRemoved = errors.New("this host was removed from the cluster; it can join again with a new host ID")
 
-// ErrNoHost says that a host is not connected.
+// ErrNoHost means that a host is not connected.
 var ErrNoHost = errors.New("the host is not connected")
 
 // Session implements agentpb.ControlServer.
@@ -172,7 +173,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	case err = <-received:
 		cancel()
 		return errors.Join(err, <-sent)
-	case err = <-sent: // the host is to hear it now, not with its next report
+	case err = <-sent: // tell the host now, instead of at its next report
 		return err
 	case <-s.displaced(ctx):
 		return status.Error(codes.Unavailable, "this server is not the leader")
@@ -181,20 +182,19 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 	}
 }
 
-// removed reports whether the operator took a host out, with `mica host remove` or
-// `mica cluster remove`.
+// removed reports whether the operator has removed a host with `mica host remove` or `mica cluster remove`.
 func removed(r store.Reader, host string) bool {
 	m := store.Memberships.Get(r, host)
 	return store.RemovedHosts.Get(r, host) != nil || m != nil && !m.Removed.IsZero()
 }
 
-// register writes the host's row; it is up from now.
+// register writes the host's row, and marks the host as up.
 func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 	return s.DB.Update(ctx, store.Meta{Action: "RegisterHost", Actor: h.HostId}, func(tx *store.Tx) error {
 		if removed(tx, h.HostId) {
 			return errRemoved
 		}
-		if other := store.Hosts.First(tx, "name", h.Name); other != nil && other.ID != h.HostId {
+		if other := store.HostsByName.First(tx, h.Name); other != nil && other.ID != h.HostId {
 			return fmt.Errorf("the name %s is already used by host %s; start this agent with a unique --host-name", h.Name, other.ID)
 		}
 		row := model.Host{ID: h.HostId, Registered: tx.Now()}
@@ -207,10 +207,10 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		}
 		row.Name, row.Arch, row.Hypervisor, row.Accel, row.Migration = h.Name, h.Arch, h.Hypervisor, h.Accel, h.Migration
 		row.Disks, row.Transfers = int(h.Disks), h.Transfers
-		if tx.Knows(4) {
+		if tx.Knows(schema.HostFeatures) {
 			row.Features = h.Features
 		}
-		if tx.Knows(10) {
+		if tx.Knows(schema.DedicatedCores) {
 			row.Nodes, row.CoresProblem = topologyOf(h)
 		}
 		var fixed model.Claims
@@ -221,7 +221,7 @@ func (s *Server) register(ctx context.Context, h *agentpb.Hello) error {
 		row.Underlay, _ = netip.ParseAddr(h.Underlay)
 		row.TunnelPort, row.Addresses = int(h.TunnelPort), addresses(h.Addresses)
 		if old != nil && reflect.DeepEqual(row, *old) {
-			return nil // it was here a moment ago, with another leader
+			return nil // unchanged, as when the host has just come from another leader
 		}
 		return store.Hosts.Put(tx, &row)
 	})
@@ -233,7 +233,7 @@ func (s *Server) enter(ses *session) {
 	if s.sessions == nil {
 		s.sessions, s.seen, s.tunnels = map[string]*session{}, map[string]time.Time{}, map[string]chan *Tunnel{}
 	}
-	if old := s.sessions[ses.host]; old != nil { // its connection may be dead and not show it
+	if old := s.sessions[ses.host]; old != nil { // the old connection may be dead without showing it
 		close(old.replaced)
 	}
 	s.sessions[ses.host] = ses
@@ -257,21 +257,21 @@ func (s *Server) leave(ses *session) {
 	s.Log.Info("host disconnected", "host_id", ses.host)
 }
 
-// send brings the host's assignments up to date, again whenever a change concerns it.
+// send sends the host its assignments, and then an update whenever a change affects the host.
 func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer, ses *session) error {
 	var known *agentpb.Servers
-	schema := s.DB.Stale().Schema()
+	inForce := s.DB.Stale().Schema()
 	all, done := s.follow()
 	defer done()
-	if !s.DB.Stale().Knows(2) { // the program before this one may come back to the host
+	if !s.DB.Stale().Knows(schema.HostJournal) { // the host may still be rolled back to the previous release
 		ses.form = whole
 	}
 	host := all.enter(ses.host, ses.form)
 	defer all.leave(host)
-	var gathered <-chan time.Time // when what others did has waited long enough
-	var last time.Time            // that an update was sent
+	var gathered <-chan time.Time // fires when the changes caused by other hosts have waited long enough
+	var last time.Time            // when the last update was sent
 	for {
-		if s.DB.Stale().Schema() > schema { // what it said that could not be written can be now
+		if s.DB.Stale().Schema() > inForce { // the new schema can store more of the host's reports
 			return status.Error(codes.Unavailable, "all servers have been upgraded; reconnect and send a full report")
 		}
 		if removed(s.DB.Stale(), ses.host) {
@@ -316,8 +316,8 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 	}
 }
 
-// gather is how long a host waits, after an update, for the next one that has only what others
-// did: of many launches in a VPC all its hosts hear together.
+// gather is the minimum delay between an update and the next one, if the next contains only changes caused by other
+// hosts. Many launches in a VPC thus reach each of its hosts as one update.
 const gather = 50 * time.Millisecond
 
 func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServer, ses *session) error {
@@ -335,7 +335,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 		switch k := msg.Kind.(type) {
 		case *agentpb.FromAgent_Report:
 			if err := s.report(ctx, ses, k.Report); err != nil {
-				// The agent tells it all again when it is back.
+				// The agent reports everything again when it reconnects.
 				return status.Errorf(codes.Unavailable, "report: %v", err)
 			}
 		case *agentpb.FromAgent_Reply:
@@ -353,7 +353,7 @@ func (s *Server) receive(ctx context.Context, stream agentpb.Control_SessionServ
 	}
 }
 
-// note remembers when boots that are new to the host were there, committed.
+// note records when this server first saw each boot that is new to the host as committed.
 func (s *session) note(u *agentpb.Update, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -366,7 +366,7 @@ func (s *session) note(u *agentpb.Update, now time.Time) {
 	}
 }
 
-// committed returns when a boot was first seen committed, until it runs or is over.
+// committed returns when a boot was first seen as committed. It forgets the time once the boot runs or has ended.
 func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -378,8 +378,8 @@ func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 	return at, ok
 }
 
-// Watch marks hosts up and down as their leases run, until ctx ends. A host gets a full
-// lease from the moment this server began to watch.
+// Watch marks hosts as down when their leases expire and as up when they are renewed, until ctx ends. Every host gets a
+// full lease from the moment that Watch starts.
 func (s *Server) Watch(ctx context.Context) {
 	begun := s.watch()
 	defer s.unwatch()

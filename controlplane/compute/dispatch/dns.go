@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// names are those of an interface in its VPC's resolver, one for each private address.
+// names returns the DNS names of an interface in its VPC's resolver, with one entry for each private address.
 func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	if n.IPv6Only() {
 		return a.ipv6OnlyNames(n)
@@ -31,7 +31,7 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 		}
 	}
 	if n.Kind != "" {
-		node := lifecycle.BoxOf(a.r, n.ID)
+		node := lifecycle.NodeOf(a.r, n.ID)
 		if node != nil && node.Endpoint != "" && node.State == model.NATAvailable {
 			out = append(out, a.endpointNames(node, n)...)
 		}
@@ -42,11 +42,11 @@ func (a *assigner) names(n *model.Interface) []*agentpb.Name {
 	return out
 }
 
-// namesFrom are the VPCs whose names a VPC's resolver knows: its own, and the peered ones that let
-// their public names lead to private addresses from here.
+// namesFrom returns the VPCs whose names a VPC's resolver knows: the VPC itself, and the peered VPCs that allow it to
+// resolve their public names to private addresses.
 func (a *assigner) namesFrom(vpc string) []string {
 	out := []string{vpc}
-	for p := range store.Peerings.By(a.r, "vpc", vpc) {
+	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if other := p.Other(vpc); p.State == model.PeeringActive && other != nil && other.RemoteDNS && !slices.Contains(out, other.VPC) {
 			out = append(out, other.VPC)
 		}
@@ -54,7 +54,7 @@ func (a *assigner) namesFrom(vpc string) []string {
 	return out
 }
 
-// byResource reports whether a primary interface's instance is to be found by its own id.
+// byResource reports whether the resource name of a primary interface's instance has an A record.
 func (a *assigner) byResource(n *model.Interface) bool {
 	i := store.Instances.Get(a.r, n.Instance)
 	switch {
@@ -67,8 +67,8 @@ func (a *assigner) byResource(n *model.Interface) bool {
 	return i.ARecord
 }
 
-// publicNames are the public names of an interface's private addresses, in their order;
-// empty where there is none, and all of them in a VPC without enableDnsHostnames.
+// publicNames returns the public DNS name for each private address of an interface, in order. A name is empty if the
+// address has no public address. All names are empty in a VPC without enableDnsHostnames.
 func publicNames(v *model.VPC, n *model.Interface) []string {
 	out := make([]string, 1+len(n.Secondary))
 	if !v.DNSHostnames {
@@ -85,11 +85,11 @@ func publicNames(v *model.VPC, n *model.Interface) []string {
 	return out
 }
 
-// provided is EC2's word for the VPC's own resolver.
+// provided is EC2's name for the VPC's own resolver.
 const provided = "AmazonProvidedDNS"
 
-// dhcpOptions are what the VPC's DHCP hands out besides addresses. A VPC whose row is gone
-// has what a new one has.
+// dhcpOptions returns the options that the VPC's DHCP server sends besides addresses. If the option set's row does not
+// exist, the VPC gets the defaults of a new VPC.
 func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
 	if v.DHCPOptions == "default" { // EC2's word for no options at all
 		return &agentpb.DHCPOptions{}
@@ -114,8 +114,8 @@ func (a *assigner) dhcpOptions(v *model.VPC) *agentpb.DHCPOptions {
 	return out
 }
 
-// hostname is an instance's private DNS name in full. A VPC with a domain of its own has its
-// instances in that, as EC2 shows it to them.
+// hostname returns an instance's fully qualified private DNS name. If the VPC's DHCP options set a domain name, the
+// name is in that domain, as in EC2.
 func (a *assigner) hostname(i *model.Instance, primary *model.Interface) string {
 	domain := model.PrivateDomain(i.Region)
 	if v := store.VPCs.Get(a.r, primary.VPC); v != nil {

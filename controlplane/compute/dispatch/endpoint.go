@@ -13,7 +13,7 @@ import (
 )
 
 // endpointNames returns the DNS names that resolve to the interface of an endpoint's node.
-func (a *assigner) endpointNames(node *model.NATGateway, n *model.Interface) []*agentpb.Name {
+func (a *assigner) endpointNames(node *model.NetworkNode, n *model.Interface) []*agentpb.Name {
 	e := store.VPCEndpoints.Get(a.r, node.Endpoint)
 	if e == nil {
 		return nil

@@ -14,8 +14,8 @@ func TestOnlyANodesHostReportsItsClients(t *testing.T) {
 	db := store.NewMemory()
 	err := db.Update(t.Context(), store.Meta{}, func(tx *store.Tx) error {
 		return errors.Join(
-			store.EndpointNodes.Put(tx, &model.NATGateway{ID: "up", Endpoint: "vpce-1", VPC: "vpc-1", Host: hostA, State: model.NATAvailable}),
-			store.EndpointNodes.Put(tx, &model.NATGateway{ID: "ending", Endpoint: "vpce-1", VPC: "vpc-1", Host: hostA, State: model.NATDeleting}),
+			store.EndpointNodes.Put(tx, &model.NetworkNode{ID: "up", Endpoint: "vpce-1", VPC: "vpc-1", Host: hostA, State: model.NATAvailable}),
+			store.EndpointNodes.Put(tx, &model.NetworkNode{ID: "ending", Endpoint: "vpce-1", VPC: "vpc-1", Host: hostA, State: model.NATDeleting}),
 		)
 	})
 	if err != nil {

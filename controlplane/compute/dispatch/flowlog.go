@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// flowLogs needs the flow logs that an instance's interfaces are in, by themselves, their
-// subnets or their VPCs.
+// flowLogs marks as needed the flow logs that cover an instance's interfaces: those of the interfaces, their subnets
+// and their VPCs.
 func (a *assigner) flowLogs(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
 		a.flowLogsOf(n)
@@ -16,7 +16,7 @@ func (a *assigner) flowLogs(i *model.Instance) {
 
 func (a *assigner) flowLogsOf(n *model.Interface) {
 	for _, resource := range []string{n.ID, n.Subnet, n.VPC} {
-		for f := range store.FlowLogs.By(a.r, "resource", resource) {
+		for f := range store.FlowLogsByResource.All(a.r, resource) {
 			a.needs["flowlog "+f.ID] = true
 		}
 	}
@@ -29,11 +29,11 @@ func (a *assigner) flowLog(id string) *agentpb.Item {
 	}
 	return &agentpb.Item{Key: "flowlog/" + f.ID, Value: &agentpb.Item_FlowLog{FlowLog: &agentpb.FlowLog{
 		Id: f.ID, Resource: f.Resource, Folder: f.Destination, Traffic: f.Traffic, Format: f.Format, IntervalS: int32(f.Interval),
-		Header:  f.DestinationType == "s3", // as files in buckets have it; log groups have lines alone
+		Header:  f.DestinationType == "s3", // log files in buckets have a header; log groups do not
 		ToGroup: a.hasLogGroup(f.Owned, f.LogGroup), LogToken: f.Grant.Token,
 	}}}
 }
 
 func (a *assigner) hasLogGroup(owner model.Owned, name string) bool {
-	return store.LogGroups.Has(a.r, "name", store.Key(owner.Account, owner.Region, name))
+	return store.LogGroupsByName.Has(a.r, store.Key(owner.Account, owner.Region, name))
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Visitors is the listener of guests' connections to the API, which their hosts bring.
+// Visitors is a net.Listener for guests' connections to the API, which the guests' hosts forward.
 type Visitors struct {
 	conns  chan net.Conn
 	closed context.Context
@@ -46,8 +46,8 @@ func (v *Visitors) Close() error { v.close(); return nil }
 // Addr implements net.Listener.
 func (v *Visitors) Addr() net.Addr { return guestAddress("guests") }
 
-// guestAddress is a guest's address and port with its VPC as the zone, as VPCs may have the same
-// addresses. If the guest connected to an interface endpoint, the zone is VPC+ENDPOINT.
+// guestAddress is a guest's address and port. Its zone is the guest's VPC, because VPCs may use the same addresses. If
+// the guest connected to an interface endpoint, the zone is VPC+ENDPOINT.
 type guestAddress string
 
 func (guestAddress) Network() string  { return "guest" }
@@ -87,7 +87,7 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	go func() { // a guest that has said all still waits for its answer
+	go func() { // a guest that has finished sending still waits for the response
 		for {
 			c, err := stream.Recv()
 			if err == nil {
@@ -116,7 +116,7 @@ func (s *Server) Visit(stream agentpb.Control_VisitServer) error {
 	}
 }
 
-// guestOf returns where a visitor is, by the state and not by its host's word.
+// guestOf returns the address of a guest that connects to the API, after checking the host's claim against the state.
 func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress, error) {
 	if err := s.prove(ctx, in.GetHostId()); err != nil {
 		return "", err
@@ -133,7 +133,7 @@ func (s *Server) guestOf(ctx context.Context, in *agentpb.Visitor) (guestAddress
 	if i == nil || !runsOn(lifecycle.Boot(v, i), in.GetHostId()) {
 		return "", errNoGuest
 	}
-	for n := range store.Interfaces.By(v, "instance", i.ID) {
+	for n := range store.InterfacesByInstance.All(v, i.ID) {
 		for _, a := range n.GuestIPs() {
 			if a == at.Addr() {
 				return guestAddress(fmt.Sprintf("%s%%%s:%d", a, n.VPC, at.Port())), nil

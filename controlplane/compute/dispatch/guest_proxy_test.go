@@ -25,7 +25,7 @@ func TestVisitorsAreTheHostsOwnGuests(t *testing.T) {
 		HostOf: func(context.Context) (string, bool) { return who, true }}
 	c := dial(t, s)
 	var at, vpc string
-	for n := range store.Interfaces.By(db.Stale(), "instance", instance) {
+	for n := range store.InterfacesByInstance.All(db.Stale(), instance) {
 		at, vpc = n.PrivateIP.String(), n.VPC
 	}
 	visit := func(says, instance, from string) agentpb.Control_VisitClient {

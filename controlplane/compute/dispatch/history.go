@@ -10,10 +10,9 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// history says what state this is, and how far it has come. Its id is that of the first
-// account, with the moment when that was made: each cloud begins with one, a backup has it
-// too, and it never changes. A state without accounts has none, and no host that has heard of
-// another follows it.
+// history returns the identity and the version of the state. The cluster ID is derived from the ID and creation time of
+// the first account, because every cloud starts with an account, backups contain it, and it never changes. A state
+// without accounts has no cluster ID, so a host that knows another cluster does not follow it.
 func (s *Server) history(v store.View) *agentpb.History {
 	out := &agentpb.History{Epoch: v.Version().Epoch, Rev: v.Version().Rev}
 	if known := s.cloud.Load(); known != nil {

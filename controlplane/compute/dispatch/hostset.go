@@ -12,32 +12,32 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// hostSet is what one host is to have, and what its session has sent of it.
+// hostSet contains one host's assignments, and tracks which of them its session has sent.
 type hostSet struct {
 	id    string
-	wake  chan struct{} // has a token when there may be something to send
+	wake  chan struct{} // signaled when there may be something to send
 	parts map[source]*part
-	own   map[string]*agentpb.Item // of the parts, by key
+	own   map[string]*agentpb.Item // the items of the parts, by key
 	needs map[string]int           // shared items by name, and how many parts need them
-	has   map[string]*shared       // by key; also what those need
-	hears map[*stream]struct{}     // interfaces of its VPCs
-	form  form                     // how it takes them
-	soon  chan struct{}            // as wake, for what others do: it can wait for more of that
+	has   map[string]*shared       // shared items by key, including their dependencies
+	hears map[*stream]struct{}     // the streams to which the host subscribes
+	form  form                     // the form in which the host receives interfaces
+	soon  chan struct{}            // like wake, for other hosts' changes, which can be batched
 	ended bool
-	late  bool // it is too far behind, and begins again
+	late  bool // the host is too far behind, and must start over
 
-	changed map[string]struct{} // keys of which something else may have to be sent
-	gone    map[string]struct{} // interfaces that the host is to forget
+	changed map[string]struct{} // keys whose items may have to be sent again
+	gone    map[string]struct{} // keys of the stream items that the host must drop
 	sent    map[string]*agentpb.Item
 	seq     uint64
 }
 
-// form is how a host takes the interfaces of its VPCs.
+// form is the form in which a host receives the interfaces of its VPCs.
 type form byte
 
 const (
-	whole form = iota // with their VPCs and groups
-	flat              // one by one
+	whole form = iota // merged into their VPCs and groups
+	flat              // as individual items
 	alone             // not at all
 )
 
@@ -51,7 +51,7 @@ func formOf(h *agentpb.Hello) form {
 	return whole
 }
 
-// enter begins with a host. One that was there under its name ends.
+// enter creates the set of a host. It ends any earlier set of the same host.
 func (s *sets) enter(host string, as form) *hostSet {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -64,32 +64,32 @@ func (s *sets) enter(host string, as form) *hostSet {
 	}
 	s.hosts[host] = h
 	s.soil(h.part(source{ofHost, host}))
-	for b := range store.Boots.By(s.view, "host", host) {
+	for b := range store.BootsByHost.All(s.view, host) {
 		s.soil(h.part(source{ofBoots, b.Instance}))
 	}
-	for v := range store.Volumes.By(s.view, "host", host) {
+	for v := range store.VolumesByHost.All(s.view, host) {
 		s.soil(h.part(source{ofVolume, v.ID}))
 	}
-	for _, table := range lifecycle.BoxTables {
-		for g := range table.By(s.view, "host", host) {
+	for _, byHost := range lifecycle.NodesByHost {
+		for g := range byHost.All(s.view, host) {
 			s.soil(h.part(source{ofNAT, g.ID}))
 		}
 	}
-	for x := range store.Strays.By(s.view, "host", host) {
+	for x := range store.StraysByHost.All(s.view, host) {
 		s.soil(h.part(source{ofStray, x.ID}))
 	}
-	for x := range store.Snapshots.By(s.view, "busy", host) {
+	for x := range store.SnapshotsByBusy.All(s.view, host) {
 		s.soil(h.part(source{ofSnapshot, x.ID}))
 		s.soil(h.part(source{ofLine, x.Line}))
 	}
-	for x := range store.ImageTasks.By(s.view, "busy", host) {
+	for x := range store.ImageTasksByBusy.All(s.view, host) {
 		s.soil(h.part(source{ofExport, x.ID}))
 	}
 	s.renew()
 	return h
 }
 
-// leave ends with a host.
+// leave ends the set of a host.
 func (s *sets) leave(h *hostSet) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -122,7 +122,7 @@ func (h *hostSet) hint() {
 	}
 }
 
-// hintLater wakes the host's session when it has not sent anything for a moment.
+// hintLater wakes the host's session once the session has sent nothing for the duration gather.
 func (h *hostSet) hintLater() {
 	select {
 	case h.soon <- struct{}{}:
@@ -130,13 +130,13 @@ func (h *hostSet) hintLater() {
 	}
 }
 
-// differs notes that an item may be another.
+// differs records that the item with a key may have changed.
 func (h *hostSet) differs(key string) {
 	h.changed[key] = struct{}{}
 	h.hint()
 }
 
-// part is what a host has because of one row.
+// part is a cell with the items that a host receives because of one row.
 type part struct {
 	notes
 	host  *hostSet
@@ -145,7 +145,7 @@ type part struct {
 	needs []string
 }
 
-// part returns what the host has because of a row, to be made if it is new.
+// part returns the host's part for a row. A new part is empty until it is computed.
 func (h *hostSet) part(of source) *part {
 	p := h.parts[of]
 	if p == nil {
@@ -174,7 +174,7 @@ func (p *part) make(s *sets) {
 		}
 	}
 	for _, had := range before {
-		if a.items[had.Key] == nil && h.own[had.Key] == had { // else another part has put it meanwhile
+		if a.items[had.Key] == nil && h.own[had.Key] == had { // otherwise another part has set it since
 			delete(h.own, had.Key)
 			h.differs(had.Key)
 		}
@@ -191,7 +191,7 @@ func (p *part) make(s *sets) {
 	}
 }
 
-// need counts for how many parts the host needs shared items.
+// need adjusts the number of the host's parts that need each of the named shared items.
 func (h *hostSet) need(s *sets, names []string, more int) {
 	for _, name := range names {
 		had := h.needs[name]
@@ -204,7 +204,7 @@ func (h *hostSet) need(s *sets, names []string, more int) {
 	}
 }
 
-// settle gives the host the shared items that its parts need, and what those need.
+// settle gives the host the shared items that its parts need, and the dependencies of those items.
 func (h *hostSet) settle(s *sets) {
 	want := map[string]string{} // names by key
 	for name := range h.needs {
@@ -239,7 +239,8 @@ func (h *hostSet) settle(s *sets) {
 	}
 }
 
-// listen has the host hear of the record sets and interfaces of its VPCs, and where they are if others reach it.
+// listen subscribes the host to the streams of its VPCs: record sets, interfaces and, if other hosts can reach this
+// host, the interfaces' locations.
 func (h *hostSet) listen(s *sets) {
 	want := map[*stream]bool{}
 	for _, x := range h.has {
@@ -267,8 +268,8 @@ func (h *hostSet) listen(s *sets) {
 	}
 }
 
-// item returns what the host is to have under a key, nil for nothing. Interfaces of others
-// are not among it.
+// item returns the item that is assigned to the host under a key, or nil. It does not cover the items of streams, such
+// as other hosts' interfaces.
 func (h *hostSet) item(s *sets, key string) *agentpb.Item {
 	if item := h.own[key]; item != nil {
 		return item
@@ -279,8 +280,8 @@ func (h *hostSet) item(s *sets, key string) *agentpb.Item {
 	return nil
 }
 
-// all returns everything that a host is to have, by key, and by which state. It returns false for
-// one that has ended.
+// all returns all items that are assigned to a host, by key, and the state from which they were computed. It returns
+// false if the host's set has ended.
 func (s *sets) all(h *hostSet) (map[string]*agentpb.Item, store.View, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -300,11 +301,11 @@ func (s *sets) all(h *hostSet) (map[string]*agentpb.Item, store.View, bool) {
 	return out, s.view, !h.ended
 }
 
-// errBehind says that a host is to begin again with all that it is to have.
+// errBehind means that a host must start over with a complete update.
 var errBehind = errors.New("this session has missed changes; reconnect to resynchronize")
 
-// next returns the update that makes what was sent to a host what it is to have, or nil if it
-// is that already; and the state that it comes from.
+// next returns the update from the items last sent to a host to its current assignments, or nil if nothing has changed.
+// It also returns the state from which the update was computed.
 func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -327,7 +328,7 @@ func (s *sets) next(h *hostSet) (*agentpb.Update, store.View, error) {
 	}
 	clear(h.changed)
 	for x := range h.hears {
-		x.tell(h, put, del)
+		x.addUnsent(h, put, del)
 	}
 	if h.seq > 0 && len(put)+len(del) == 0 {
 		return nil, s.view, nil

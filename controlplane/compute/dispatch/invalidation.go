@@ -10,10 +10,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// What a write concerns besides the cells that have read the row: cells that are to be there
-// from now on, and all sessions.
+// This file determines what a write affects besides the cells that have read the row: the cells that must be created,
+// and all sessions.
 
-// source is a row because of which a host has something.
+// source identifies a row that causes a host to receive items.
 type source struct {
 	kind sourceKind
 	id   string
@@ -22,25 +22,25 @@ type source struct {
 type sourceKind byte
 
 const (
-	ofHost     sourceKind = iota // its own row
+	ofHost     sourceKind = iota // the host's own row
 	ofBoots                      // an instance's boots on the host
 	ofVolume                     //
-	ofNAT                        // a row of lifecycle.BoxTables
+	ofNAT                        // a network node
 	ofStray                      //
-	ofSnapshot                   // one that is to be made
-	ofExport                     // an image that is to be written into a bucket
-	ofLine                       // a line of snapshots, of which some are to be removed
+	ofSnapshot                   // a snapshot that the host must create
+	ofExport                     // an image that the host must export to a bucket
+	ofLine                       // a line of snapshots, some of which the host must delete
 )
 
-// sources yields the hosts that have something because of a written row, now or before.
+// sources yields each host that receives items because of a written row, before or after the write, with the source.
 func sources(x store.Write) iter.Seq2[string, source] {
 	return func(yield func(string, source) bool) {
 		_ = each(store.Boots, x, func(b *model.Boot) bool { return yield(b.Host, source{ofBoots, b.Instance}) }) &&
 			each(store.Volumes, x, func(v *model.Volume) bool {
 				return !slices.ContainsFunc(v.Hosts(), func(h string) bool { return !yield(h, source{ofVolume, v.ID}) })
 			}) &&
-			!slices.ContainsFunc(lifecycle.BoxTables, func(t *store.Table[*model.NATGateway]) bool {
-				return !each(t, x, func(g *model.NATGateway) bool { return yield(g.Host, source{ofNAT, g.ID}) })
+			!slices.ContainsFunc(lifecycle.NodesByHost, func(index *store.Index[*model.NetworkNode]) bool {
+				return !each(index.Table(), x, func(g *model.NetworkNode) bool { return yield(g.Host, source{ofNAT, g.ID}) })
 			}) &&
 			each(store.Strays, x, func(s *model.Stray) bool { return yield(s.Host, source{ofStray, s.ID}) }) &&
 			each(store.Snapshots, x, func(s *model.Snapshot) bool {
@@ -50,7 +50,7 @@ func sources(x store.Write) iter.Seq2[string, source] {
 	}
 }
 
-// interfacesOf yields interfaces that are or were in a VPC by a written row.
+// interfacesOf yields the VPC and the ID of each interface in a written row, before or after the write.
 func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	return func(yield func(vpc, id string) bool) {
 		_ = each(store.Interfaces, x, func(n *model.Interface) bool { return yield(n.VPC, n.ID) }) &&
@@ -65,15 +65,15 @@ func interfacesOf(x store.Write) iter.Seq2[string, string] {
 	}
 }
 
-// each calls fn with a write's row as it was and as it is, if it was to this table, until fn
+// each calls fn with the old and the new version of a write's row, if the write was to table t. It stops when fn
 // returns false.
 func each[R any](t *store.Table[*R], x store.Write, fn func(*R) bool) bool {
 	was, is, ok := t.In(x)
 	return !ok || (was == nil || fn(was)) && (is == nil || fn(is))
 }
 
-// everybody is what every session looks up besides its host's set: who is in the cluster, and who was
-// removed.
+// everybody is the cell for the data that every session sends besides its host's set: the cluster's current and removed
+// members.
 type everybody struct{ notes }
 
 // make implements cell.
@@ -84,8 +84,8 @@ func (e *everybody) make(s *sets) {
 	}
 }
 
-// matters reports whether a write can change what hosts are sent. Much is made of the rows of
-// hosts and networks, and those change often by what hosts report, and by tags.
+// matters reports whether a write can change the assignments. Many cells read the rows of hosts and networks, and those
+// rows often change only in reported fields or in tags.
 func matters(x store.Write) bool {
 	if was, is, ok := store.Hosts.In(x); ok {
 		return !alike(was, is, func(h *model.Host) {
@@ -113,7 +113,7 @@ func matters(x store.Write) bool {
 	return true
 }
 
-// alike compares two rows without what strip takes away.
+// alike reports whether two rows are equal, ignoring the fields that strip clears.
 func alike[R any](was, is *R, strip func(*R)) bool {
 	if was == nil || is == nil {
 		return was == is

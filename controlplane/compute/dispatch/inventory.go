@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -22,7 +23,7 @@ const justJoined = 10 * time.Minute
 func (s *Server) needsInventory(hello *agentpb.Hello) bool {
 	v := s.DB.Stale()
 	was, h := hello.History, store.Hosts.Get(v, hello.HostId)
-	if was == nil || h == nil || was.Cluster != s.history(v).Cluster || !v.Knows(13) {
+	if was == nil || h == nil || was.Cluster != s.history(v).Cluster || !v.Knows(schema.Copies) {
 		return false
 	}
 	restores := v.Version().Epoch / store.Generation

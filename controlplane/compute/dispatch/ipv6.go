@@ -39,7 +39,7 @@ func guestBlock(s *model.Subnet) netip.Prefix {
 	return s.CIDR
 }
 
-// ipv6OnlyNames is names for an interface of an IPv6-only subnet. Its link-local address has no name.
+// ipv6OnlyNames is like names, for an interface of an IPv6-only subnet. Its link-local address has no name.
 func (a *assigner) ipv6OnlyNames(n *model.Interface) []*agentpb.Name {
 	name := new(agentpb.Name)
 	if a.addAAAA(name, n); len(name.Ipv6) == 0 {
@@ -55,8 +55,8 @@ func (a *assigner) ipv6Routes(s *model.Subnet, gateways map[string]bool) []*agen
 	return a.routes(s, gateways, true)
 }
 
-// ipv6Target is target for an IPv6 route of a subnet. IPv6 has no public addresses to leave out, so VPC Block Public
-// Access makes the routes to gateways blackholes. NAT gateways and gateway endpoints carry no IPv6.
+// ipv6Target is like target, for an IPv6 route of a subnet. IPv6 has no public addresses to leave out, so VPC Block
+// Public Access turns the routes to gateways into blackholes. NAT gateways and gateway endpoints carry no IPv6.
 func (a *assigner) ipv6Target(s *model.Subnet, id string, gateways map[string]bool) string {
 	mode := func() model.BlockMode { return store.BlockModeOf(a.r, s.Owned, s.VPC, s.ID) }
 	switch {
@@ -84,7 +84,8 @@ func (a *assigner) addAAAA(name *agentpb.Name, n *model.Interface) {
 	}
 }
 
-// peeredName returns what a peered VPC knows of a name: the public name. Only that of a load balancer has AAAA answers.
+// peeredName returns the part of a name that a peered VPC can resolve: the public name. Only a load balancer's public
+// name has AAAA answers.
 func peeredName(name *agentpb.Name) *agentpb.Name {
 	out := &agentpb.Name{Ip: name.Ip, PublicName: name.PublicName}
 	if name.Ipv6Resource == name.PublicName {

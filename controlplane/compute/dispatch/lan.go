@@ -7,7 +7,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// lans puts the LANs for which a host has a device, so that it checks them.
+// lans adds the LANs for which a host has a device, so that the host checks them.
 func (a *assigner) lans(h *model.Host) {
 	for l := range store.LANs.List(a.r) {
 		if device := l.DeviceOn(h); device != "" {

@@ -7,24 +7,23 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Fencing. A host runs guests that may be started elsewhere only under a lease, which it
-// counts from when it sent the heartbeat that the lease answers. The leader counts from
-// when it received it, which is later, and waits Margin longer. A lease is given only when
-// the leader is sure that it led after the heartbeat came: a leader of later has begun to
-// count after that, and gives every host a full lease.
+// Fencing. A host runs recoverable guests only while it has a lease. The host counts the lease from when it sent the
+// heartbeat that the lease answers. The leader counts from when it received that heartbeat, which is later, and waits
+// an additional Margin. The leader grants a lease only after it has confirmed that it was still the leader after the
+// heartbeat arrived. Any later leader therefore starts counting after that point, and gives every host a full lease.
 
-// Margin is how long after a host's lease has run out here its guests are taken for ended:
-// for the host's clock to run slower than ours, and for its guardian to do its work.
+// Margin returns how long this server waits after a host's lease has expired before it considers the host's guests
+// ended. The margin allows for a slower clock on the host, and gives the host's guardian time to end the guests.
 func (s *Server) Margin() time.Duration { return max(s.Lease/2, time.Second) }
 
-// confirmLimit bounds a question whether this server leads. The host asks again.
+// confirmLimit is the timeout of a leadership check. The host asks for a lease again with its next heartbeat.
 const confirmLimit = 5 * time.Second
 
-// askPause is between two questions of which the first had no answer.
+// askPause is the delay before a failed leadership check is repeated.
 const askPause = 20 * time.Millisecond
 
-// askLease answers a heartbeat with a lease as soon as that is safe. All that wait share
-// one question.
+// askLease answers a heartbeat with a lease as soon as leadership is confirmed. All waiting sessions share one
+// leadership check.
 func (s *Server) askLease(ses *session, number uint64) {
 	if s.Confirm == nil {
 		return
@@ -41,7 +40,7 @@ func (s *Server) askLease(ses *session, number uint64) {
 	}
 }
 
-// giveLeases works until nobody waits.
+// giveLeases confirms leadership and grants leases until no session is waiting.
 func (s *Server) giveLeases() {
 	for {
 		s.mu.Lock()
@@ -62,14 +61,14 @@ func (s *Server) giveLeases() {
 			select {
 			case ses.out <- &agentpb.ToAgent{Kind: &agentpb.ToAgent_Lease{Lease: &agentpb.Lease{Number: number, TtlMs: s.Lease.Milliseconds()}}}:
 			case <-ses.gone:
-			default: // its line is full; it asks again
+			default: // the session's queue is full; the host will ask again
 			}
 		}
 	}
 }
 
-// askAgain lets sessions wait on whose question was not answered, such as while servers are
-// busy, unless this server leads no more: then whoever does gives the next lease.
+// askAgain requeues the sessions whose leadership check failed, for example because the servers were busy. It does
+// nothing if this server is no longer the leader, because the new leader grants the next lease.
 func (s *Server) askAgain(waiting map[*session]uint64) {
 	if s.Leader == nil {
 		return
@@ -106,8 +105,8 @@ func (s *Server) unwatch() {
 	s.watching = time.Time{}
 }
 
-// Fenced reports whether a host's marked guests have ended for certain: it has not been
-// heard for its lease and the margin, all of which this server has watched.
+// Fenced reports whether a host's guarded guests have certainly ended. That is true if the host has sent nothing for
+// its lease plus the margin, and Watch has been running on this server for that whole time.
 func (s *Server) Fenced(host string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// addresses reads those that a host says it has, and drops what is none.
+// addresses parses the addresses that a host reports, and drops those that are invalid.
 func addresses(all []string) []netip.Addr {
 	var out []netip.Addr
 	for _, s := range all {
@@ -20,7 +20,7 @@ func addresses(all []string) []netip.Addr {
 	return out
 }
 
-// members are the addresses of all hosts and servers, nil for a host alone.
+// members builds the item with the addresses of all hosts and servers. It returns nil for a single machine.
 func (a *assigner) members() *agentpb.Item {
 	known := map[netip.Addr]bool{}
 	n := 0
@@ -34,7 +34,7 @@ func (a *assigner) members() *agentpb.Item {
 	for s := range store.Servers.List(a.r) {
 		n++
 		host, _, _ := net.SplitHostPort(s.Address)
-		ip, _ := netip.ParseAddr(host) // a name is resolved by nobody here
+		ip, _ := netip.ParseAddr(host) // host names are not resolved
 		known[ip] = true
 		for _, ip := range s.IPv6 {
 			known[ip] = true

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// roll is what all hosts receive about the cluster's members, made again when one of its tables has
+// roll caches the list of cluster members that all hosts receive. The list is rebuilt when one of its tables has
 // changed.
 type roll struct {
 	sync.Mutex
@@ -16,7 +16,7 @@ type roll struct {
 	known *agentpb.Servers
 }
 
-// servers are where agents find the cluster, and whom they must not listen to.
+// servers returns the servers that agents can connect to, and the removed members that agents must not trust.
 func (s *Server) servers(v store.View) *agentpb.Servers {
 	s.roll.Lock()
 	defer s.roll.Unlock()
@@ -37,12 +37,12 @@ func members(v store.Reader) *agentpb.Servers {
 		out.Servers = append(out.Servers, known)
 	}
 	for _, role := range []pki.Role{pki.RoleHost, pki.RoleServer} {
-		for m := range store.Memberships.By(v, "removed", string(role)) {
+		for m := range store.MembershipsByRemoved.All(v, string(role)) {
 			out.Removed = append(out.Removed, m.ID)
 		}
 	}
 	for h := range store.RemovedHosts.List(v) {
-		if store.Memberships.Get(v, h.ID) == nil { // it ran beside a server of an older program
+		if store.Memberships.Get(v, h.ID) == nil { // it ran together with a server of an older release
 			out.Removed = append(out.Removed, h.ID)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// notices are what a guest's metadata says of its future, by path.
+// notices returns a guest's metadata entries about its lifecycle and upcoming events, by path.
 func (a *assigner) notices(i *model.Instance) map[string]string {
 	var member *model.ScalingInstance
 	if i.Tags["aws:autoscaling:groupName"] != "" {
@@ -20,7 +20,7 @@ func (a *assigner) notices(i *model.Instance) map[string]string {
 	out := map[string]string{}
 	if member != nil {
 		g := new(model.ScalingGroup)
-		if member.State.Warmed() { // others need not be looked at whenever the group changes
+		if member.State.Warmed() { // other members then need no recomputation when the group changes
 			g = store.ScalingGroups.Get(a.r, member.Group)
 		}
 		out["autoscaling/target-lifecycle-state"] = member.Heading(g)

@@ -33,7 +33,7 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 			continue
 		}
 		if len(m.Lines) > 0 {
-			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // they are not sent again: those before them would come twice
+			if err := s.keepLines(ctx, v, in.HostId, m); err != nil { // no retry: it would duplicate the earlier lines
 				s.Log.Warn("dropped log events for a log group", "host_id", in.HostId, "of", m.Of, "err", err)
 			}
 			continue
@@ -55,7 +55,8 @@ func (s *Server) Measure(ctx context.Context, in *agentpb.Measurements) (*agentp
 	return &agentpb.MeasureReply{}, s.Metrics.Put(out)
 }
 
-// keepLines writes what a host has of a guest's console or flows, if the state has that guest on that host.
+// keepLines writes the console or flow log lines that a host sent for a guest, if the state has that guest on that
+// host.
 func (s *Server) keepLines(ctx context.Context, v store.View, host string, m *agentpb.Measurement) error {
 	i, group, stream := store.Instances.Get(v, m.Of), model.ConsoleGroup, m.Of
 	if m.FlowLog != "" {
@@ -85,7 +86,8 @@ func logEvents(m *agentpb.Measurement) []model.LogEvent {
 	return lines
 }
 
-// measured returns the namespaces and dimensions that a measurement counts for: none if the state does not have the thing on that host.
+// measured returns the namespaces and dimensions under which a measurement is stored. It returns none if the state does
+// not have the measured resource on that host.
 func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Owned, metrics []model.Metric) {
 	if i := store.Instances.Get(v, m.Of); i != nil {
 		if b := lifecycle.Boot(v, i); b == nil || b.Host != host {
@@ -93,7 +95,8 @@ func measured(v store.View, host string, m *agentpb.Measurement) (owner model.Ow
 		}
 		metrics = append(metrics, metric.Named("AWS/EC2", "", "InstanceId", i.ID))
 		if in := store.ScalingInstances.Get(v, i.ID); in != nil && in.State == model.MemberInService {
-			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup { // a guest that boots is busy
+			// A booting guest is busy, so it counts for the group only after its warmup.
+			if g := store.ScalingGroups.Get(v, in.Group); m.AtUnixMilli >= in.Since.UnixMilli()+1000*g.Warmup {
 				metrics = append(metrics, metric.Named("AWS/EC2", "", "AutoScalingGroupName", g.Name))
 			}
 		}

@@ -10,10 +10,10 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// mirrors puts the mirror sessions of an instance's interfaces.
+// mirrors adds the mirror sessions of an instance's interfaces.
 func (a *assigner) mirrors(i *model.Instance) {
 	for _, n := range a.interfaces(i) {
-		sessions := slices.SortedFunc(store.MirrorSessions.By(a.r, "interface", n.ID), func(a, b *model.MirrorSession) int { return cmp.Compare(a.Number, b.Number) })
+		sessions := slices.SortedFunc(store.MirrorSessionsByInterface.All(a.r, n.ID), func(a, b *model.MirrorSession) int { return cmp.Compare(a.Number, b.Number) })
 		if len(sessions) == 0 {
 			continue
 		}
@@ -44,7 +44,7 @@ func (a *assigner) mirrorSession(source *model.Interface, s *model.MirrorSession
 		}
 		return &agentpb.Mirror_Ports{From: int32(p.From), To: int32(p.To)}
 	}
-	for _, r := range slices.SortedStableFunc(store.MirrorRules.By(a.r, "filter", s.Filter), func(a, b *model.MirrorRule) int { return cmp.Compare(a.Number, b.Number) }) {
+	for _, r := range slices.SortedStableFunc(store.MirrorRulesByFilter.All(a.r, s.Filter), func(a, b *model.MirrorRule) int { return cmp.Compare(a.Number, b.Number) }) {
 		out.Rules = append(out.Rules, &agentpb.Mirror_Rule{
 			Egress: r.Egress, Accept: r.Accept, Protocol: int32(r.Protocol), Source: r.Source.String(), Destination: r.Destination.String(),
 			SourcePorts: ports(r.SourcePorts), DestinationPorts: ports(r.DestinationPorts),

@@ -9,13 +9,14 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// move says in a boot's assignment where its guest comes from, or is to go. A source hears
-// of it when the destination is ready, and always when it is to stay.
+// move adds a migration's source or destination to a boot's assignment. The source host learns of the migration when
+// the destination is ready, or as soon as the migration is cancelled.
 func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 	if b.Incoming() {
 		out.From = &agentpb.From{Host: b.Move.From, Epoch: b.Move.Epoch, Shared: a.sameStorage(b.Move.From, b.Host)}
-		for v := range store.Volumes.By(a.r, "instance", i.ID) {
-			if !slices.Contains(v.Hosts(), a.host) && !v.Arriving { // else it is here for itself, or does not come with the guest
+		for v := range store.VolumesByInstance.All(a.r, i.ID) {
+			// Skip volumes that are already assigned to this host, or that do not migrate with the guest.
+			if !slices.Contains(v.Hosts(), a.host) && !v.Arriving {
 				a.volume(v, true)
 			}
 		}
@@ -31,7 +32,7 @@ func (a *assigner) move(b *model.Boot, i *model.Instance, out *agentpb.Boot) {
 	}
 }
 
-// sameStorage says whether two hosts have their volumes on the same storage.
+// sameStorage reports whether two hosts keep their volumes on the same shared storage.
 func (a *assigner) sameStorage(one, other string) bool {
 	x, y := store.Hosts.Get(a.r, one), store.Hosts.Get(a.r, other)
 	return x != nil && y != nil && x.Storage != "" && x.Storage == y.Storage

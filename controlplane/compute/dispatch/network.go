@@ -35,14 +35,14 @@ func toInterface(n *model.Interface) *agentpb.Interface {
 	return out
 }
 
-// works says that a NAT gateway's host is to do its work.
-func works(g *model.NATGateway) bool {
+// works reports whether a NAT gateway has a host and should be running there.
+func works(g *model.NetworkNode) bool {
 	return g.Host != "" && (g.State == model.NATPending || g.State == model.NATAvailable)
 }
 
-// nat puts a row of lifecycle.BoxTables whose work this host does, or is to have done with.
+// nat adds a network node that this host must run or remove.
 func (a *assigner) nat(id string) (there bool) {
-	g, endpoint := lifecycle.Boxes(id).Get(a.r, id), lifecycle.Boxes(id) != store.NATGateways
+	g, endpoint := lifecycle.NodeTable(id).Get(a.r, id), lifecycle.NodeTable(id) != store.NATGateways
 	if g == nil || g.Host != a.host {
 		return false
 	}
@@ -69,10 +69,10 @@ func (a *assigner) nat(id string) (there bool) {
 	return true
 }
 
-// peers names the VPCs that are peered with one: packets cross to the other VPC where they start,
-// so that it has to be there too.
+// peers returns the shared names of the VPCs that are peered with a VPC. A packet crosses into the peer VPC on the host
+// that sends it, so that host needs the peer VPC too.
 func (a *assigner) peers(vpc string) (out []string) {
-	for p := range store.Peerings.By(a.r, "vpc", vpc) {
+	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		if p.State == model.PeeringActive {
 			out = append(out, "vpc "+p.Other(vpc).VPC)
 		}
@@ -80,10 +80,10 @@ func (a *assigner) peers(vpc string) (out []string) {
 	return out
 }
 
-// peerings are the active ones of a VPC, by id.
+// peerings returns the active peerings of a VPC, sorted by ID.
 func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 	var out []*agentpb.Peering
-	for p := range store.Peerings.By(a.r, "vpc", vpc) {
+	for p := range store.PeeringsByVPC.All(a.r, vpc) {
 		other := store.VPCs.Get(a.r, p.Other(vpc).VPC)
 		if p.State != model.PeeringActive || other == nil {
 			continue
@@ -101,7 +101,7 @@ func (a *assigner) peerings(vpc string) []*agentpb.Peering {
 // tableOf is the route table that serves a subnet: its own, or the VPC's main one.
 func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
 	var table *model.RouteTable
-	for t := range store.RouteTables.By(a.r, "vpc", s.VPC) {
+	for t := range store.RouteTablesByVPC.All(a.r, s.VPC) {
 		if _, explicit := t.Subnets[s.ID]; explicit {
 			return t
 		}
@@ -112,8 +112,8 @@ func (a *assigner) tableOf(s *model.Subnet) *model.RouteTable {
 	return table
 }
 
-// routes are a subnet's routes of one family besides the local ones, with prefix lists written out: a route to a
-// block goes before one by a list.
+// routes returns a subnet's routes of one address family, except the local routes, with prefix lists expanded. Routes
+// to CIDR blocks come before routes from prefix lists.
 func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) []*agentpb.Route {
 	table := a.tableOf(s)
 	if table == nil {
@@ -144,8 +144,8 @@ func (a *assigner) routes(s *model.Subnet, gateways map[string]bool, ipv6 bool) 
 // internet is the target of routes to the VPC's internet gateway.
 const internet = "igw"
 
-// target is what a host knows a route's target by: "igw" for the VPC's gateway, the
-// interface of a NAT gateway, or the id itself. One that is gone is a blackhole.
+// target returns a route's target as hosts identify it: "igw" for the VPC's internet gateway, the interface of a NAT
+// gateway, or the ID itself. A target that no longer exists is a blackhole.
 func (a *assigner) target(id string, gateways map[string]bool) string {
 	switch {
 	case gateways[id]:
@@ -160,11 +160,11 @@ func (a *assigner) target(id string, gateways map[string]bool) string {
 	return "blackhole"
 }
 
-// acls are the VPC's network ACLs that serve subnets, and aclOf tells which serves which.
+// acls returns the VPC's network ACLs, and a function that returns the ID of a subnet's ACL.
 func (a *assigner) acls(vpc string, dualStack bool) (out []*agentpb.ACL, aclOf func(subnet string) string) {
 	var fallback string
 	of := map[string]string{}
-	for l := range store.NetworkACLs.By(a.r, "vpc", vpc) {
+	for l := range store.NetworkACLsByVPC.All(a.r, vpc) {
 		if l.Default {
 			fallback = l.ID
 		}
@@ -197,7 +197,7 @@ func toACL(l *model.NetworkACL, dualStack bool) *agentpb.ACL {
 	return out
 }
 
-// list makes a prefix list. It is empty if the list is deleted or is owned by AWS.
+// list builds the item for a prefix list. The item is empty if the list is deleted or is owned by AWS.
 func (a *assigner) list(id string) *agentpb.Item {
 	out := &agentpb.PrefixList{Id: id}
 	if l := store.PrefixLists.Get(a.r, id); l != nil {

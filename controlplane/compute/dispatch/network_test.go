@@ -24,10 +24,10 @@ func peered(t *testing.T, db store.DB) {
 			store.VPCs.Put(tx, &model.VPC{ID: "vpc-3", Owned: owner, CIDR: block("10.3.0.0/16")}),
 			store.Peerings.Put(tx, &model.Peering{ID: "pcx-1", Owned: owner, Requester: model.PeeringSide{VPC: "vpc-2"}, Accepter: model.PeeringSide{VPC: "vpc-1"}, State: model.PeeringActive}),
 			store.Peerings.Put(tx, &model.Peering{ID: "pcx-2", Owned: owner, Requester: model.PeeringSide{VPC: "vpc-3"}, Accepter: model.PeeringSide{VPC: "vpc-1"}, State: model.PeeringPending}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-1", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-nat", Host: hostB, State: model.NATAvailable}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-2", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-nat2", Host: hostB, State: model.NATDeleted}),
+			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-nat", Host: hostB, State: model.NATAvailable}),
+			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-2", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-nat2", Host: hostB, State: model.NATDeleted}),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", MAC: "02:00:00:00:00:09", PrivateIP: netip.MustParseAddr("10.0.1.9"), PublicIP: netip.MustParseAddr("100.127.0.9"), Kind: "nat_gateway"}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-3", Owned: owner, VPC: "vpc-9", Subnet: "subnet-9", Interface: "eni-nat3", Host: hostB, State: model.NATDeleting}),
+			store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-3", Owned: owner, VPC: "vpc-9", Subnet: "subnet-9", Interface: "eni-nat3", Host: hostB, State: model.NATDeleting}),
 			store.Interfaces.Put(tx, &model.Interface{ID: "eni-nat3", Owned: owner, VPC: "vpc-9", Subnet: "subnet-9", MAC: "02:00:00:00:00:0a", PrivateIP: netip.MustParseAddr("10.9.1.9"), Kind: "nat_gateway"}),
 			store.PrefixLists.Put(tx, &model.PrefixList{ID: "pl-1", Owned: owner, Entries: []model.PrefixEntry{{CIDR: block("192.0.2.0/24")}, {CIDR: block("198.51.100.0/24")}}}),
 			store.RouteTables.Put(tx, &model.RouteTable{ID: "rtb-2", Owned: owner, VPC: "vpc-1", Subnets: map[string]string{"subnet-2": "rtbassoc-1"}, Routes: []model.Route{

@@ -22,7 +22,7 @@ func publicWorld(t *testing.T) store.DB {
 		n.PublicIP, n.Secondary = ip("100.127.0.1"), []model.PrivateAddress{{IP: ip("10.0.1.15"), Public: ip("100.127.0.2")}}
 		return errors.Join(
 			store.Interfaces.Put(tx, &n),
-			store.BalancerNodes.Put(tx, &model.NATGateway{
+			store.BalancerNodes.Put(tx, &model.NetworkNode{
 				ID: "lbn-00000001", Owned: owner, VPC: "vpc-1", Subnet: "subnet-1", Interface: "eni-lb", Host: hostB, State: model.NATAvailable,
 			}),
 			store.Interfaces.Put(tx, &model.Interface{

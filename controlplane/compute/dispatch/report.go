@@ -17,8 +17,9 @@ import (
 // statusesAtOnce bounds how long one host's report keeps the leader from other updates.
 const statusesAtOnce = 32
 
-// report writes what a host says. Statuses share an update, so that a host with many guests does not wait for the disk
-// once for each. If one of them is refused, each gets an update of its own: it must not hold up the others.
+// report writes a host's report. Several statuses share one store update, so that a host with many guests does not wait
+// for a disk write for each status. If one status is refused, each is retried in its own update, so that the refused
+// status does not block the others.
 func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) error {
 	meta := store.Meta{Action: "Report", Actor: ses.host}
 	for some := range slices.Chunk(s.writesOf(ses, r), statusesAtOnce) {
@@ -35,7 +36,7 @@ func (s *Server) report(ctx context.Context, ses *session, r *agentpb.Report) er
 		}
 		for _, write := range some {
 			switch err := s.DB.Update(ctx, meta, write); {
-			case errors.Is(err, lifecycle.ErrUnknownBoot): // it is among the report's kept guests, or its end was heard before
+			case errors.Is(err, lifecycle.ErrUnknownBoot): // it is listed as a kept guest, or its end is already known
 			case errors.Is(err, lifecycle.ErrOldEpoch), errors.Is(err, lifecycle.ErrWrongHost):
 				s.Log.Warn("rejected a report for an old boot or for another host's resource", "host_id", ses.host, "err", err)
 			case err != nil && !errors.Is(err, lifecycle.ErrStale):
@@ -85,7 +86,7 @@ func (s *Server) writesOf(ses *session, r *agentpb.Report) (out []func(*store.Tx
 	if h := r.Host; h != nil {
 		out = append(out, func(tx *store.Tx) error {
 			if !s.current(ses) {
-				return nil // what the newer session has said counts, and nothing in this tells that it is older
+				return nil // the newer session's report counts, and a status does not show its age
 			}
 			return lifecycle.ReportHost(tx, host, lifecycle.HostReport{
 				DiskMiB: int(h.DiskMib), FreeMiB: int(h.FreeMib), GrowthMiB: int(h.GrowthMib), Unready: h.Unready, Machines: h.Machines, CPU: h.Cpu, Firmware: h.Firmware,

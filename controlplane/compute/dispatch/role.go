@@ -12,8 +12,8 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// Credentials implements agentpb.ControlServer. A host gets those of the guests that are to run on it,
-// by the state and not by its word, and of no others.
+// Credentials implements agentpb.ControlServer. A host gets credentials only for the guests that are assigned to it
+// according to the state, not according to its own claim.
 func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest) (*agentpb.RoleCredentials, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err
@@ -33,7 +33,8 @@ func (s *Server) Credentials(ctx context.Context, in *agentpb.CredentialsRequest
 	return out, err
 }
 
-// ConnectKeys implements agentpb.ControlServer. A host gets those of guests that are to run on it, as with Credentials.
+// ConnectKeys implements agentpb.ControlServer. As with Credentials, a host gets only the keys of the guests that are
+// assigned to it.
 func (s *Server) ConnectKeys(ctx context.Context, in *agentpb.ConnectKeysRequest) (*agentpb.ConnectKeysReply, error) {
 	if err := s.prove(ctx, in.HostId); err != nil {
 		return nil, err

@@ -9,13 +9,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// maxMessage bounds a message: a complete set of a host with many guests is one.
+// maxMessage is the maximum size of a gRPC message. The complete assignments of a host with many guests can be a single
+// message.
 const maxMessage = 64 << 20
 
-// NewServer makes the gRPC server that agents speak to. It asks agents that are silent
-// whether they are there, and lets them ask as often as they do: gRPC's default takes more
-// than a ping in five minutes for abuse, and would end the sessions of hosts for which there
-// is nothing to say.
+// NewServer creates the gRPC server for agents. It sends keepalive pings to silent agents, and allows agents to ping
+// frequently. By default, gRPC treats more than one ping in five minutes as abuse, and would end the sessions of idle
+// hosts.
 func (s *Server) NewServer(opts ...grpc.ServerOption) *grpc.Server {
 	g := grpc.NewServer(append([]grpc.ServerOption{
 		grpc.MaxRecvMsgSize(maxMessage), grpc.MaxSendMsgSize(maxMessage),

@@ -9,28 +9,30 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// shared is an item that many hosts have: a VPC, a group with its rules or for its members
-// alone, and so on. It is made once for all of them.
+// shared is an item that many hosts receive, such as a VPC, or a security group with its rules or with only its
+// members. It is computed once for all those hosts.
 type shared struct {
 	notes
-	name  string        // kind and id: see keyOf
-	core  *agentpb.Item // without the interfaces of a VPC or group; nil if there is no such thing
-	needs []string      // what else the hosts have that need it
+	name  string        // kind and ID: see keyOf
+	core  *agentpb.Item // the item without interfaces; nil if the resource does not exist
+	needs []string      // the other shared items that this item's hosts need
 	hosts map[*hostSet]struct{}
 
-	// flat is the item for hosts that know the interfaces one by one.
+	// flat is the item for hosts that receive interfaces as individual items.
 	flat *agentpb.Item
-	// For others whole has them; nil: it is to be put together. In are the VPCs whose interfaces are.
+	// whole is the item for the other hosts, with the interfaces merged in. It is nil if it must be rebuilt. in lists
+	// the VPCs whose interfaces are merged in.
 	in    []string
 	whole *agentpb.Item
-	last  *agentpb.Item // whole as it was
+	last  *agentpb.Item // the previous value of whole
 }
 
-// machines is the name of the addresses of the cluster's machines. Hosts need them that others
-// reach.
+// machines is the name of the shared item with the addresses of the cluster's machines. A host needs it if other hosts
+// can reach that host.
 const machines = "machines all"
 
-// keyOf returns the key of a shared item. A group has two names.
+// keyOf returns the key of a shared item. A security group has two names, "rules ID" and "members ID", with the same
+// key.
 func keyOf(name string) string {
 	kind, id, _ := strings.Cut(name, " ")
 	switch kind {
@@ -53,7 +55,7 @@ func (s *sets) get(name string) *shared {
 	return x
 }
 
-// leave takes the item from a host. Without hosts it is forgotten.
+// leave removes the item from a host. An item that no host uses is dropped.
 func (x *shared) leave(s *sets, h *hostSet) {
 	delete(x.hosts, h)
 	if len(x.hosts) == 0 {
@@ -88,7 +90,7 @@ func (x *shared) make(s *sets) {
 	}
 }
 
-// use says of which VPCs' interfaces something is in the item.
+// use sets the VPCs whose interfaces contribute to the item.
 func (x *shared) use(s *sets, in []string) {
 	before := x.in
 	x.in = in
@@ -113,7 +115,7 @@ func (x *shared) differs() {
 	}
 }
 
-// joins says that one of the interfaces in the item is another.
+// joins records that an interface that is merged into the item has changed.
 func (x *shared) joins() {
 	x.whole = nil
 	for h := range x.hosts {
@@ -123,7 +125,7 @@ func (x *shared) joins() {
 	}
 }
 
-// flatten returns the item for hosts that know interfaces one by one.
+// flatten returns the item for hosts that receive interfaces as individual items.
 func flatten(core *agentpb.Item) *agentpb.Item {
 	if core.GetVpc() == nil && core.GetGroup() == nil {
 		return core
@@ -137,7 +139,7 @@ func flatten(core *agentpb.Item) *agentpb.Item {
 	return out
 }
 
-// item returns the item for a host. One that did not change is the same pointer.
+// item returns the item in the form that a host receives. It returns the same pointer while the item is unchanged.
 func (x *shared) item(s *sets, h *hostSet) *agentpb.Item {
 	if h.form != whole || x.core == nil || len(x.in) == 0 {
 		return x.flat

@@ -10,7 +10,7 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// snapshot puts one that the host is to make.
+// snapshot adds a snapshot that the host must create.
 func (a *assigner) snapshot(id string) (there bool) {
 	s := store.Snapshots.Get(a.r, id)
 	if s == nil || s.Host != a.host || s.State != model.SnapshotPending || s.Open() {
@@ -35,7 +35,7 @@ func (a *assigner) snapshot(id string) (there bool) {
 	return true
 }
 
-// export puts an image that the host is to write into a bucket.
+// export adds an image that the host must export to a bucket.
 func (a *assigner) export(id string) (there bool) {
 	t := store.ImageTasks.Get(a.r, id)
 	if t == nil || !t.Exports() || t.Host != a.host {
@@ -50,11 +50,11 @@ func (a *assigner) export(id string) (there bool) {
 	return true
 }
 
-// line puts what the host is to remove of a line of snapshots. A deleted one that another which is
-// being made follows is whole until then, and so an heir of those before it.
+// line adds the snapshots of a line that the host must delete. A deleted snapshot that is still needed (see
+// lifecycle.Followed) is kept complete until then, so it counts as an heir of the snapshots before it.
 func (a *assigner) line(id string) (there bool) {
 	out := &agentpb.Line{Id: id}
-	for s := range store.Snapshots.By(a.r, "line", id) {
+	for s := range store.SnapshotsByLine.All(a.r, id) {
 		switch {
 		case s.State == model.SnapshotCompleted, s.State == model.SnapshotDeleted && lifecycle.Followed(a.r, s):
 			out.Heirs = append(out.Heirs, s.ID)
@@ -82,7 +82,7 @@ func fromSnapshotStatus(x *agentpb.SnapshotStatus) lifecycle.SnapshotReport {
 	}
 }
 
-// minute is a time as hosts tell it; zero is none.
+// minute converts a Unix time that a host reports. Zero becomes the zero Time.
 func minute(unix int64) time.Time {
 	if unix == 0 {
 		return time.Time{}

@@ -13,7 +13,8 @@ func fromAppliance(a *agentpb.Appliance) model.Appliance {
 	}
 }
 
-// reportSnapshot records a snapshot's status. Only this status tells the size of an imported disk, and the disks of an OVA.
+// reportSnapshot records a snapshot's status. It checks the quota here, because only this status reveals the size of an
+// imported disk and the number of disks in an OVA.
 func (s *Server) reportSnapshot(tx *store.Tx, host string, r lifecycle.SnapshotReport) error {
 	if s.SnapshotQuota != nil {
 		if err := lifecycle.CheckImportQuota(tx, host, r, s.SnapshotQuota); err != nil {

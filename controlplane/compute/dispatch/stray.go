@@ -11,12 +11,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// strays writes which guests a host has that the state does not know. Until all servers know
-// the table, the host's session remembers them.
+// strays stores the guests that a host has and the state does not know. Until all servers know the table, the host's
+// session keeps them in memory.
 func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGuests) error {
 	ses.mu.Lock()
 	if kept != nil {
@@ -25,7 +26,7 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 	kept = ses.kept
 	written := ses.keptWritten
 	ses.mu.Unlock()
-	if written || kept == nil || !s.DB.Stale().Knows(2) {
+	if written || kept == nil || !s.DB.Stale().Knows(schema.Strays) {
 		return nil
 	}
 	there := map[string]bool{}
@@ -36,7 +37,7 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 			return err
 		}
 		if b := store.Boots.Get(s.DB.Stale(), model.BootID(row.Instance, row.Epoch)); b != nil && b.Host == ses.host && b.Phase < model.PhaseReleased {
-			continue // it is assigned: the host has not heard so yet
+			continue // it is assigned, but the host has not received the assignment yet
 		}
 		root, label := store.Volumes.Get(s.DB.Stale(), g.Boot.RootVolume), g.Volume.GetLabel()
 		if lifecycle.Superseded(s.DB.Stale(), row) || label != nil && lifecycle.Obsolete(root, ses.host, fromNanos(label.Filled)) {
@@ -48,7 +49,7 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 			return err
 		}
 	}
-	for old := range store.Strays.By(s.DB.Stale(), "host", ses.host) {
+	for old := range store.StraysByHost.All(s.DB.Stale(), ses.host) {
 		if there[old.ID] {
 			continue
 		}
@@ -62,8 +63,8 @@ func (s *Server) strays(ctx context.Context, ses *session, kept *agentpb.KeptGue
 	return nil
 }
 
-// endSuperseded ends what is left of a boot that the state has a later word of. Its volume is
-// the later one's.
+// endSuperseded ends the guest of a boot that the state has superseded. It keeps the volume, which belongs to the later
+// boot.
 func (s *Server) endSuperseded(ctx context.Context, row *model.Stray) {
 	if err := s.EndStray(ctx, row.Host, row.Instance, false); err != nil && ctx.Err() == nil {
 		s.Log.Warn("cannot stop a guest whose instance is terminated or on another host", "host_id", row.Host, "instance_id", row.Instance, "err", err)
@@ -76,7 +77,7 @@ func (s *Server) EndStray(ctx context.Context, host, instance string, deleteVolu
 	return err
 }
 
-// toStray makes the row of a guest.
+// toStray builds the row of a stray guest.
 func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	b := g.Boot
 	if b.GetInstanceId() == "" {
@@ -114,7 +115,7 @@ func toStray(host string, g *agentpb.KeptGuest) (*model.Stray, error) {
 	return out, nil
 }
 
-// guest returns what a stray's host was last told of it; nothing if that cannot be read.
+// guest returns the last assignment that a stray's host received for the stray. It is empty if it cannot be decoded.
 func guest(s *model.Stray) *agentpb.KeptGuest {
 	out := new(agentpb.KeptGuest)
 	if err := proto.Unmarshal(s.Assignment, out); err != nil {
@@ -123,8 +124,8 @@ func guest(s *model.Stray) *agentpb.KeptGuest {
 	return out
 }
 
-// stray needs what a stray guest of the host does, as far as the state knows it: so its rules
-// follow the groups, and it reaches what is in its VPC.
+// stray marks the VPCs and security groups of a stray guest as needed, if they exist in the state. The guest's rules
+// thus follow changes to its groups, and it can reach the rest of its VPC.
 func (a *assigner) stray(id string) (there bool) {
 	s := store.Strays.Get(a.r, id)
 	if s == nil || s.Host != a.host {
@@ -143,7 +144,7 @@ func (a *assigner) stray(id string) (there bool) {
 	return true
 }
 
-// strayNIC is nic for an interface that has no row: it may be a stray guest's.
+// strayNIC is like nic, for an interface that has no row and may belong to a stray guest.
 func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 	for s := range store.Strays.List(a.r) {
 		if !slices.Contains(s.VPCs, vpc) {
@@ -165,7 +166,7 @@ func (a *assigner) strayNIC(vpc, id string) (out facts, there bool) {
 				out.addresses = append(out.addresses, second.PrivateIp)
 			}
 			if host := store.Hosts.Get(a.r, s.Host); s.Holds() && host != nil && host.Underlay.IsValid() {
-				r.Host = host.Underlay.String()
+				r.Host, r.Port = host.Underlay.String(), int32(host.TunnelPort)
 				out.remote = place{host.ID, &agentpb.Item{Key: "remote/" + n.Id, Value: &agentpb.Item_Remote{Remote: r}}}
 			}
 		}

@@ -9,24 +9,24 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// stream is a set of items that many hosts have, with what changed of it of late: so a host
-// hears of one without a look at the others.
+// stream is a set of items that many hosts receive, with a log of recent changes. A host can thus be sent one changed
+// item without examining the other items.
 type stream struct {
 	now   map[string]place
 	log   []step
-	first int              // how many steps were before the log
-	hosts map[*hostSet]int // how far each has heard
+	first int              // the number of steps that were dropped from the start of the log
+	hosts map[*hostSet]int // each host's position in the log
 }
 
 func newStream() stream { return stream{now: map[string]place{}, hosts: map[*hostSet]int{}} }
 
-// place is an item, and the host that is not told of it because it is there.
+// place is an item and the host on which it is located. That host does not receive the item.
 type place struct {
 	host string
-	item *agentpb.Item // nil: there is none
+	item *agentpb.Item // nil if the item does not exist
 }
 
-// visible reports whether a host receives it.
+// visible reports whether a host receives the item.
 func (p place) visible(host string) bool { return p.item != nil && p.host != host }
 
 // step is a change of an item.
@@ -35,10 +35,10 @@ type step struct {
 	was, is place
 }
 
-// nothing is how far a host has heard that has received nothing yet.
+// nothing is the log position of a host that has not received any item yet.
 const nothing = -1
 
-// longest is how many changes a host may be behind. It begins again then.
+// longest is how many changes a host may fall behind before it has to start over.
 const longest = 1 << 16
 
 // set changes an item.
@@ -67,14 +67,14 @@ func (x *stream) set(key string, is place) {
 	}
 }
 
-// join has a host hear of everything from now on.
+// join subscribes a host to the stream. Its next update contains all items.
 func (x *stream) join(h *hostSet) {
 	x.hosts[h] = nothing
 	h.hears[x] = struct{}{}
 	h.hint()
 }
 
-// leave has a host forget everything.
+// leave unsubscribes a host, and has it drop all items that it received from the stream.
 func (x *stream) leave(h *hostSet) {
 	for key := range x.told(h) {
 		h.gone[key] = struct{}{}
@@ -84,7 +84,7 @@ func (x *stream) leave(h *hostSet) {
 	h.hint()
 }
 
-// told yields the keys of what a host has received if it has heard so far.
+// told yields the keys of the items that a host has, as of its position in the log.
 func (x *stream) told(h *hostSet) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		if x.hosts[h] == nothing {
@@ -109,8 +109,8 @@ func (x *stream) told(h *hostSet) iter.Seq[string] {
 	}
 }
 
-// tell adds to an update what a host has not heard.
-func (x *stream) tell(h *hostSet, put map[string]*agentpb.Item, del map[string]struct{}) {
+// addUnsent adds to an update the changes that a host has not received yet.
+func (x *stream) addUnsent(h *hostSet, put map[string]*agentpb.Item, del map[string]struct{}) {
 	at := x.hosts[h]
 	x.hosts[h] = x.first + len(x.log)
 	if at == nothing {

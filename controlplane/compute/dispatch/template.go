@@ -6,13 +6,14 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// templates puts those of the region's fast launches whose guests a host could run.
+// templates adds the templates of the region's fast launches whose guests a host could run.
 func (a *assigner) templates(h *model.Host) {
-	for f := range store.FastLaunches.By(a.r, "region", h.Region) {
+	for f := range store.FastLaunchesByRegion.All(a.r, h.Region) {
 		image := store.Images.Get(a.r, f.Image)
 		if image == nil || f.State == model.FastLaunchFailed || image.Arch != h.Arch || !h.RunsGuests() || f.MemoryMiB > h.MemoryMiB ||
 			store.Accounts.Get(a.r, f.Account).Locked() {
@@ -23,12 +24,12 @@ func (a *assigner) templates(h *model.Host) {
 			Guest: &agentpb.Boot{Vcpus: int32(f.VCPUs), MemoryMib: int64(f.MemoryMiB), MaxInterfaces: int32(f.Interfaces), Firmware: f.Firmware, UefiData: image.UefiData},
 			Root:  &agentpb.Volume{ImageDigest: image.Digest, SizeGib: int32(f.RootGiB)},
 		}
-		if a.r.Knows(6) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that continue from it
+		if a.r.Knows(schema.GuestHardware) && slices.Contains(h.Features, model.FeatureHardware) { // as for the boots that resume from it
 			threads := cmp.Or(f.Threads, model.DefaultThreads(f.VCPUs))
 			t.Guest.Hardware = toHardware(model.CPUOptions{Cores: f.VCPUs / threads, Threads: threads}.Hardware())
 			t.Guest.Hardware.CpuModel = toCPUModel(lifecycle.CPUModelOn(h, ""))
 		}
-		if t.Guest.Hardware != nil && a.r.Knows(10) && slices.Contains(h.Features, model.FeaturePeripherals) {
+		if t.Guest.Hardware != nil && a.r.Knows(schema.Peripherals) && slices.Contains(h.Features, model.FeaturePeripherals) {
 			t.Guest.Hardware.Peripherals = toPeripherals((&model.Instance{Arch: image.Arch}).Peripherals())
 		}
 		a.origin(&model.Volume{ImageDigest: image.Digest, SnapshotID: image.SnapshotID}, t.Root)

@@ -11,13 +11,13 @@ import (
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
-// vpcSet has a VPC's interfaces as its hosts know them.
+// vpcSet contains a VPC's interfaces as its hosts see them.
 type vpcSet struct {
 	id      string
 	nics    map[string]*nic
 	users   map[*shared]struct{}
-	remotes stream // where they are
-	all     stream // what they are called, and in which groups they are
+	remotes stream // the interfaces' locations
+	all     stream // the interfaces' DNS names and security groups
 }
 
 // vpc returns a VPC's interfaces.
@@ -26,7 +26,7 @@ func (s *sets) vpc(id string) *vpcSet {
 	if v == nil {
 		v = &vpcSet{id: id, nics: map[string]*nic{}, users: map[*shared]struct{}{}, remotes: newStream(), all: newStream()}
 		s.vpcs[id] = v
-		for n := range store.Interfaces.By(s.view, "vpc", id) {
+		for n := range store.InterfacesByVPC.All(s.view, id) {
 			v.nic(n.ID).make(s)
 		}
 		for x := range store.Strays.List(s.view) {
@@ -36,7 +36,7 @@ func (s *sets) vpc(id string) *vpcSet {
 				}
 			}
 		}
-		v.remotes.log, v.all.log = nil, nil // nobody has heard anything yet
+		v.remotes.log, v.all.log = nil, nil // no host has received anything yet
 	}
 	return v
 }
@@ -63,7 +63,7 @@ func (v *vpcSet) sorted() iter.Seq[*nic] {
 	}
 }
 
-// nic is an interface of a VPC as others than its own host know it.
+// nic is a cell for a VPC's interface as other hosts see it.
 type nic struct {
 	notes
 	vpc *vpcSet
@@ -71,9 +71,9 @@ type nic struct {
 	facts
 }
 
-// facts are what is known of an interface beyond its host.
+// facts are the properties of an interface that other hosts need.
 type facts struct {
-	remote             place // nothing if others do not reach it
+	remote             place // empty if other hosts cannot reach the interface
 	names              []*agentpb.Name
 	groups, addresses  []string
 	ipv6, ipv6Prefixes []string

@@ -49,10 +49,10 @@ func (s *sets) zoneStream(h *hostSet, name string) *stream {
 	if z == nil {
 		z = &zoneSet{records: map[string]*recordCell{}, stream: newStream()}
 		s.zones[id] = z
-		for row := range store.RecordSets.By(s.view, "zone", id) {
+		for row := range store.RecordSetsByZone.All(s.view, id) {
 			z.record(row).make(s)
 		}
-		z.stream.log = nil // nobody has heard anything yet
+		z.stream.log = nil // no host has received anything yet
 	}
 	return &z.stream
 }

@@ -60,7 +60,7 @@ func TestAliasFollowsTheLANPrefix(t *testing.T) {
 	update(t, db, func(tx *store.Tx) error {
 		return errors.Join(setZoneFeature(tx, model.FeatureHostedZones), store.LoadBalancers.Put(tx, b),
 			store.Hosts.Put(tx, &model.Host{ID: "host-edge"}),
-			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "node", Balancer: b.ID, Interface: "eni-node", Host: "host-edge", State: model.NATAvailable}),
+			store.BalancerNodes.Put(tx, &model.NetworkNode{ID: "node", Balancer: b.ID, Interface: "eni-node", Host: "host-edge", State: model.NATAvailable}),
 			store.Interfaces.Put(tx, &model.Interface{
 				ID: "eni-node", PrivateIP: netip.MustParseAddr("10.9.0.9"), IPv6: []model.IPv6Address{{IP: netip.MustParseAddr("2001:db8::9")}},
 			}))

@@ -17,7 +17,7 @@ func ConditionKeys(r store.Reader, k *model.KMSKey, operation string) map[string
 	case "Encrypt", "Decrypt", "ReEncryptFrom", "ReEncryptTo", "GenerateDataKey", "GenerateDataKeyWithoutPlaintext":
 		keys["kms:EncryptionAlgorithm"] = []string{symmetric}
 	}
-	for a := range store.KMSAliases.By(r, "key", k.ID) {
+	for a := range store.KMSAliasesByKey.All(r, k.ID) {
 		keys["kms:ResourceAliases"] = append(keys["kms:ResourceAliases"], a.Name)
 	}
 	return keys

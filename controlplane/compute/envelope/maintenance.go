@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
@@ -12,7 +13,7 @@ import (
 // Maintain does what time brings: it deletes keys whose wait is over, gives new material to those that rotate by themselves,
 // and seals them again once the servers have a newer key.
 func Maintain(tx *store.Tx, keys *seal.Keyring) error {
-	if !tx.Knows(2) {
+	if !tx.Knows(schema.Encryption) {
 		return nil
 	}
 	for k := range store.KMSKeys.List(tx) {
@@ -60,12 +61,12 @@ func resealed(keys *seal.Keyring, k *model.KMSKey) (changed bool) {
 }
 
 func remove(tx *store.Tx, k *model.KMSKey) error {
-	for a := range store.KMSAliases.By(tx, "key", k.ID) {
+	for a := range store.KMSAliasesByKey.All(tx, k.ID) {
 		if err := store.KMSAliases.Delete(tx, a.ID); err != nil {
 			return err
 		}
 	}
-	for g := range store.KMSGrants.By(tx, "key", k.ID) {
+	for g := range store.KMSGrantsByKey.All(tx, k.ID) {
 		if err := store.KMSGrants.Delete(tx, g.ID); err != nil {
 			return err
 		}

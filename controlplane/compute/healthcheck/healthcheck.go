@@ -77,7 +77,7 @@ func hint(v store.View, w store.Write, hint func(string)) {
 		is = was
 	}
 	if is != nil {
-		for check := range store.DNSHealthChecks.By(v, "account", is.Account) {
+		for check := range store.DNSHealthChecksByAccount.All(v, is.Account) {
 			if check.Alarm == is.Name {
 				hint(check.ID)
 			}

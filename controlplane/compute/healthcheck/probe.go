@@ -94,7 +94,7 @@ func (c *Checker) connect(ctx context.Context, r store.Reader, check *model.DNSH
 
 // ownedBy reports whether an address is a public address of one of an account's network interfaces.
 func ownedBy(r store.Reader, address netip.Addr, account string) bool {
-	eni := store.Interfaces.First(r, "public", address.String())
+	eni := store.InterfacesByPublic.First(r, address.String())
 	if address.Is6() {
 		eni = store.InterfaceWithIPv6(r, address)
 	}

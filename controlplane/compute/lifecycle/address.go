@@ -10,11 +10,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ErrNoPublicAddress says that the pool of public addresses is used up.
+// ErrNoPublicAddress means that the pool has no free public address.
 var ErrNoPublicAddress = errors.New("no public address is available")
 
-// AssignPublicAddress gives an interface a public address from the pool, if it is to
-// have one at each start and has none.
+// AssignPublicAddress gives an interface a public address from the pool, if the interface auto-assigns a public address
+// at each start and does not have one yet.
 func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 	i := store.Interfaces.Get(tx, eni)
 	if i == nil || !i.AutoPublicIP || i.PublicIP.IsValid() {
@@ -29,15 +29,15 @@ func AssignPublicAddress(tx *store.Tx, pool netip.Prefix, eni string) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// The first two addresses of the pool and the last are never given out: they are the
-// network's, the host's and the broadcast's.
+// The first two addresses of the pool and the last address are never assigned. They are the network address, the host's
+// address and the broadcast address.
 const (
 	poolFirst = 2
 	poolLast  = 1
 )
 
-// PickPublicAddress returns an address of the pool that nobody has. The search begins
-// anywhere, so that an address rests between two owners.
+// PickPublicAddress returns an unused address from the pool. The search starts at a random position, so that a released
+// address is unlikely to go straight to a new owner.
 func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	if !pool.IsValid() || !pool.Addr().Is4() {
 		return netip.Addr{}, fmt.Errorf("%w: no pool is configured", ErrNoPublicAddress)
@@ -56,8 +56,7 @@ func PickPublicAddress(tx *store.Tx, pool netip.Prefix) (netip.Addr, error) {
 	return netip.Addr{}, fmt.Errorf("%w in %s", ErrNoPublicAddress, pool)
 }
 
-// CanHavePublic reports whether an address is one of the pool's that can be given out, and
-// that nobody has.
+// CanHavePublic reports whether an address is in the pool's assignable range and is unused.
 func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 	if !pool.IsValid() || !a.Is4() || !pool.Contains(a) {
 		return false
@@ -66,18 +65,17 @@ func CanHavePublic(tx *store.Tx, pool netip.Prefix, a netip.Addr) bool {
 	return !a.Less(nth(pool, poolFirst)) && a.Less(last) && publicFree(tx, a)
 }
 
-// publicFree reports whether no interface has a public address now, no account keeps it, and no
-// guest that the state does not know runs with it.
+// publicFree reports whether a public address is unused: no interface, Elastic IP, Client VPN endpoint or stray guest
+// has it.
 func publicFree(tx *store.Tx, a netip.Addr) bool {
-	return !store.ClientVPNEndpoints.Has(tx, "public", a.String()) &&
-		store.Strays.First(tx, "public", a.String()) == nil && store.Interfaces.First(tx, "public", a.String()) == nil && store.ElasticIPs.First(tx, "public", a.String()) == nil
+	return !store.ClientVPNEndpointsByPublic.Has(tx, a.String()) &&
+		store.StraysByPublic.First(tx, a.String()) == nil && store.InterfacesByPublic.First(tx, a.String()) == nil && store.ElasticIPsByPublic.First(tx, a.String()) == nil
 }
 
-// ReleasePublicAddress takes back an address that AssignPublicAddress gave. An Elastic IP
-// stays.
+// ReleasePublicAddress releases the address that AssignPublicAddress gave an interface. An Elastic IP stays associated.
 func ReleasePublicAddress(tx *store.Tx, eni string) error {
 	i := store.Interfaces.Get(tx, eni)
-	if i == nil || !i.AutoPublicIP || !i.PublicIP.IsValid() || store.ElasticIPs.First(tx, "public", i.PublicIP.String()) != nil {
+	if i == nil || !i.AutoPublicIP || !i.PublicIP.IsValid() || store.ElasticIPsByPublic.First(tx, i.PublicIP.String()) != nil {
 		return nil
 	}
 	next := *i
@@ -85,7 +83,7 @@ func ReleasePublicAddress(tx *store.Tx, eni string) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// nth returns a prefix's address number n.
+// nth returns the address at offset n in a prefix.
 func nth(p netip.Prefix, n uint32) netip.Addr {
 	b := p.Masked().Addr().As4()
 	v := uint32(b[0])<<24 | uint32(b[1])<<16 | uint32(b[2])<<8 | uint32(b[3])
@@ -93,10 +91,10 @@ func nth(p netip.Prefix, n uint32) netip.Addr {
 	return netip.AddrFrom4([4]byte{byte(v >> 24), byte(v >> 16), byte(v >> 8), byte(v)})
 }
 
-// dropInterfaces ends what a terminated instance has of interfaces: they are deleted,
-// or kept without it. Elastic IPs of those that are deleted stay their owner's.
+// dropInterfaces deletes or detaches the interfaces of a terminated instance, according to DeleteOnTermination. The
+// Elastic IPs of deleted interfaces stay allocated to their account.
 func dropInterfaces(tx *store.Tx, i *model.Instance) error {
-	for eni := range store.Interfaces.By(tx, "instance", i.ID) {
+	for eni := range store.InterfacesByInstance.All(tx, i.ID) {
 		if eni.DeleteOnTermination {
 			if err := errorsOf(LooseElasticIPs(tx, eni.ID, nil), EndMirrorSessions(tx, eni.ID), store.Interfaces.Delete(tx, eni.ID)); err != nil {
 				return err

@@ -12,12 +12,12 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Adoption is a stray guest as rows: what its host knows of it.
+// Adoption contains the rows for a stray guest, built from its host's information about the guest.
 type Adoption struct {
 	Instance   model.Instance
 	Boot       model.Boot
 	Interfaces []model.Interface // primary first
-	Volume     model.Volume      // the root
+	Volume     model.Volume      // the root volume
 	Disks      []model.Volume    // the other volumes
 }
 
@@ -27,8 +27,8 @@ func (a *Adoption) volumes() []model.Volume { return append([]model.Volume{a.Vol
 // host never runs an epoch twice.
 const unknownEpochs = 100
 
-// Adopt makes a stray guest an instance of the state, as it runs. What the state has of it
-// already stays and is joined to it. Notes say what could not be as it was.
+// Adopt turns a stray guest into an instance, without stopping the guest. Rows that the state already has for the
+// instance are kept and merged with the host's information. The notes describe anything that could not be preserved.
 func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error) {
 	if store.Accounts.Get(tx, a.Instance.Account) == nil {
 		return nil, notAdopted(s, "its account %s does not exist", a.Instance.Account)
@@ -53,7 +53,7 @@ func Adopt(tx *store.Tx, s *model.Stray, a *Adoption) (notes []string, err error
 		i.LastEpoch = i.Epoch + unknownEpochs
 	}
 	i.DesiredAt = tx.Now()
-	if err := ForgetStray(tx, s.ID); err != nil { // its room and addresses are the instance's from here
+	if err := ForgetStray(tx, s.ID); err != nil { // the instance takes over its capacity and addresses
 		return nil, err
 	}
 	for n := range a.Interfaces {
@@ -91,24 +91,24 @@ func notAdopted(s *model.Stray, format string, args ...any) error {
 	return apierr.WithStatus(http.StatusConflict, "IncorrectState", "%s cannot be adopted: "+format, append([]any{s.Instance}, args...)...)
 }
 
-// retireBoots ends an instance's boots of before an epoch: its guest is that one. Their hosts
-// are asked to end what they may have.
+// retireBoots ends the boots of an instance that are older than the adopted guest's epoch. Their hosts are asked to end
+// any guests that remain.
 func retireBoots(tx *store.Tx, instance string, before int64) error {
-	for _, b := range slices.Collect(store.Boots.By(tx, "instance", instance)) {
+	for _, b := range slices.Collect(store.BootsByInstance.All(tx, instance)) {
 		if b.Epoch >= before || b.Phase >= model.PhaseEnded {
 			continue
 		}
 		next := *b
 		next.Phase, next.Cause, next.LastChange = model.PhaseEnded, model.EndAsked, tx.Now()
-		if err := errorsOf(letGoOf(tx, b), store.Boots.Put(tx, &next)); err != nil {
+		if err := errorsOf(releaseUsage(tx, b), store.Boots.Put(tx, &next)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// adoptInterface makes or takes over the row of an interface. Its private address must be
-// free; a public one that somebody has by now is lost.
+// adoptInterface creates or takes over the row of an interface. Its private addresses must be free. The interface loses
+// a public address that another resource now uses.
 func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []string, err error) {
 	subnet := store.Subnets.Get(tx, n.Subnet)
 	if subnet == nil {
@@ -121,9 +121,9 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 		n.Description, n.Tags, n.Created, n.DeleteOnTermination = old.Description, old.Tags, old.Created, old.DeleteOnTermination
 	}
-	for sibling := range store.Subnets.By(tx, "vpc", subnet.VPC) { // IPv6-only subnets share their link-local addresses
+	for sibling := range store.SubnetsByVPC.All(tx, subnet.VPC) { // IPv6-only subnets share their link-local addresses
 		for _, a := range n.GuestIPs() {
-			if other := store.Interfaces.First(tx, "address", store.Key(sibling.ID, a.String())); other != nil && other.ID != n.ID {
+			if other := store.InterfacesByAddress.First(tx, store.Key(sibling.ID, a.String())); other != nil && other.ID != n.ID {
 				return nil, notAdopted(s, "%s now uses its address %s", other.ID, a)
 			}
 		}
@@ -137,7 +137,7 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 		}
 	}
 	if len(known) == 0 {
-		if g := store.SecurityGroups.First(tx, "name", store.Key(n.VPC, "default")); g != nil {
+		if g := store.SecurityGroupsByName.First(tx, store.Key(n.VPC, "default")); g != nil {
 			known, notes = append(known, g.ID), append(notes, n.ID+" now uses the VPC's default security group")
 		}
 	}
@@ -146,15 +146,15 @@ func adoptInterface(tx *store.Tx, s *model.Stray, n *model.Interface) (notes []s
 	return append(notes, adoptPublic(tx, n)...), store.Interfaces.Put(tx, n)
 }
 
-// adoptPublic keeps the public addresses of an interface that nobody else has.
+// adoptPublic keeps only the public addresses of an interface that no other resource uses.
 func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 	keep := func(private netip.Addr, public *netip.Addr) {
 		if !public.IsValid() {
 			return
 		}
-		other, eip := store.Interfaces.First(tx, "public", public.String()), store.ElasticIPs.First(tx, "public", public.String())
+		other, eip := store.InterfacesByPublic.First(tx, public.String()), store.ElasticIPsByPublic.First(tx, public.String())
 		switch {
-		case store.ClientVPNEndpoints.Has(tx, "public", public.String()),
+		case store.ClientVPNEndpointsByPublic.Has(tx, public.String()),
 			other != nil && other.ID != n.ID, eip != nil && eip.Interface != n.ID && (eip.Interface != "" || eip.Account != n.Account):
 			notes = append(notes, fmt.Sprintf("%s: its public address %s is now used by another resource", n.ID, public))
 			*public = netip.Addr{}
@@ -173,7 +173,7 @@ func adoptPublic(tx *store.Tx, n *model.Interface) (notes []string) {
 }
 
 func adoptVolume(tx *store.Tx, s *model.Stray, v *model.Volume) error {
-	if v.Instance = s.Instance; v.Attached.IsZero() { // no label says when
+	if v.Instance = s.Instance; v.Attached.IsZero() { // the labels have no attachment time
 		v.Created, v.Attached = cmp.Or(v.Created, tx.Now()), tx.Now()
 	}
 	row := store.Volumes.Get(tx, v.ID)

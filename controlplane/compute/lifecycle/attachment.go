@@ -8,14 +8,14 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// AttachmentReport is what a host says of an interface's or a disk's attachment: that its guest has
-// it, or that it was to let it go and has.
+// AttachmentReport is a host's report about the attachment of an interface or a volume. It confirms either that the
+// guest has the device or, if Gone is set, that a requested detachment is complete.
 type AttachmentReport struct {
 	ID   string // eni-attach-... or vol-attach-...
 	Gone bool
 }
 
-// inGuest reports whether an instance may have a guest now that has its interfaces.
+// inGuest reports whether an instance's current boot has not ended, so that a guest may be using its interfaces.
 func inGuest(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
@@ -25,8 +25,8 @@ func inGuest(r store.Reader, instance string) bool {
 	return b != nil && b.Phase < model.PhaseEnded
 }
 
-// Detach asks the guest for an interface, or takes it from an instance without one. Asked
-// for again, it can only become more urgent.
+// Detach requests that an interface be detached from its guest. If the instance has no guest, the interface is detached
+// immediately. A repeated request can only escalate to a forced detachment.
 func Detach(tx *store.Tx, eni string, force bool) error {
 	i := store.Interfaces.Get(tx, eni)
 	switch {
@@ -43,7 +43,8 @@ func Detach(tx *store.Tx, eni string, force bool) error {
 	return store.Interfaces.Put(tx, &next)
 }
 
-// detached ends an interface's attachment: no packet can come through it any more.
+// detached ends an interface's attachment. It is called when the guest can no longer send packets through the
+// interface.
 func detached(tx *store.Tx, eni string) error {
 	if err := ReleasePublicAddress(tx, eni); err != nil {
 		return err
@@ -59,7 +60,7 @@ func detached(tx *store.Tx, eni string) error {
 	return store.Interfaces.Put(tx, free(row))
 }
 
-// free is an interface without its attachment.
+// free returns a copy of an interface without its attachment.
 func free(i *model.Interface) *model.Interface {
 	next := *i
 	next.Instance, next.AttachmentID, next.DeviceIndex, next.DeleteOnTermination = "", "", 0, false
@@ -67,11 +68,11 @@ func free(i *model.Interface) *model.Interface {
 	return &next
 }
 
-// reportAttachments takes a host's word on the attachments of the guest that it runs. One
-// that is another by now is passed over, and none ends that was not to.
+// reportAttachments applies a host's reports about the attachments of a guest that it runs. A report about an
+// attachment that has since been replaced is ignored. An attachment ends only if a detachment was requested.
 func reportAttachments(tx *store.Tx, instance string, said []AttachmentReport) error {
 	for _, s := range said {
-		for i := range store.Interfaces.By(tx, "instance", instance) {
+		for i := range store.InterfacesByInstance.All(tx, instance) {
 			if i.AttachmentID != s.ID {
 				continue
 			}
@@ -107,11 +108,11 @@ func reportAttachment(tx *store.Tx, i *model.Interface, gone bool) error {
 	return nil
 }
 
-// guestGone settles attachments when a guest is no more: what was to leave it has, and what
-// was on its way will be there from the next start on. again says that the next one is about
-// to come, and will be reported.
+// guestGone completes the pending attachments and detachments of an instance whose guest has ended. The next guest has
+// the attached devices from its start. If again is set, the next guest is about to start, so attachments stay pending
+// until its host reports them.
 func guestGone(tx *store.Tx, instance string, again bool) error {
-	for i := range store.Interfaces.By(tx, "instance", instance) {
+	for i := range store.InterfacesByInstance.All(tx, instance) {
 		var err error
 		switch {
 		case i.Leaving != model.LeaveNot:

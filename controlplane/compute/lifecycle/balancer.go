@@ -8,17 +8,19 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// rescuedStays is how long a node stays where it was rescued to. By then the lease of a dead host is over, so the node does not go back there.
+// rescuedStays is how long a rescued node stays on its new host. A dead host's lease has expired by then, so the node
+// does not return to that host.
 const rescuedStays = 5 * time.Minute
 
-// Nodes returns the nodes of a load balancer, except those that end.
-func Nodes(r store.Reader, balancer string) []*model.NATGateway {
-	return slices.DeleteFunc(slices.Collect(store.BalancerNodes.By(r, "balancer", balancer)), func(n *model.NATGateway) bool { return !natWorks(n) })
+// Nodes returns the nodes of a load balancer, except those that are being deleted.
+func Nodes(r store.Reader, balancer string) []*model.NetworkNode {
+	return slices.DeleteFunc(slices.Collect(store.BalancerNodesByBalancer.All(r, balancer)), func(n *model.NetworkNode) bool { return !natWorks(n) })
 }
 
-// nodeHost returns the host for a load balancer's node; empty if none can run it. Any host of the region will do, since a small
-// cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a working host only if it shares it with another one.
-func nodeHost(r store.Reader, n *model.NATGateway, silent []string, now time.Time) string {
+// nodeHost returns the host for a load balancer's node, or "" if no host can run it. Any host of the region is
+// acceptable, because a small cloud has fewer hosts than zones. A move ends the node's connections, so a node leaves a
+// working host only if another node of the load balancer is on the same host.
+func nodeHost(r store.Reader, n *model.NetworkNode, silent []string, now time.Time) string {
 	can := func(h *model.Host) bool {
 		return h != nil && h.Up && !h.Draining && h.Region == n.Region && slices.Contains(h.Features, model.FeatureBalancer) &&
 			!slices.Contains(silent, h.ID) && !MisreadsBalancer(r, h, n.Balancer)
@@ -38,7 +40,7 @@ func nodeHost(r store.Reader, n *model.NATGateway, silent []string, now time.Tim
 		if !can(h) || subnet == nil {
 			continue
 		}
-		cost := []int{yes[h.Cordoned && h.ID != n.Host], siblings[h.ID], yes[h.ID != n.Host], yes[h.Zone != subnet.Zone], store.BalancerNodes.Count(r, "host", h.ID)}
+		cost := []int{yes[h.Cordoned && h.ID != n.Host], siblings[h.ID], yes[h.ID != n.Host], yes[h.Zone != subnet.Zone], store.BalancerNodesByHost.Count(r, h.ID)}
 		if best == "" || slices.Compare(cost, least) < 0 {
 			best, least = h.ID, cost
 		}
@@ -46,8 +48,8 @@ func nodeHost(r store.Reader, n *model.NATGateway, silent []string, now time.Tim
 	return best
 }
 
-// RescueNodes moves a load balancer's nodes away from hosts that have fallen silent, long before their leases end. A node keeps
-// nothing, so it does no harm if such a host is alive after all.
+// RescueNodes moves a load balancer's nodes away from unresponsive hosts, long before the hosts' leases expire. A node
+// is stateless, so the move is harmless if such a host is still alive.
 func RescueNodes(tx *store.Tx, balancer string, silent []string) error {
 	for _, n := range Nodes(tx, balancer) {
 		if !slices.Contains(silent, n.Host) {

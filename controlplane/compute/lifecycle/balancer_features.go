@@ -20,13 +20,13 @@ func MisreadsBalancer(r store.Reader, h *model.Host, balancer string) bool {
 	if h == nil || slices.Contains(h.Features, model.FeatureBalancerRewrites) {
 		return false
 	}
-	for l := range store.Listeners.By(r, "balancer", balancer) {
+	for l := range store.ListenersByBalancer.All(r, balancer) {
 		for key := range l.Settings {
 			if strings.HasPrefix(key, "routing.http.request.") {
 				return true
 			}
 		}
-		for rule := range store.ListenerRules.By(r, "listener", l.ID) {
+		for rule := range store.ListenerRulesByListener.All(r, l.ID) {
 			if UsesRegexes(rule) {
 				return true
 			}

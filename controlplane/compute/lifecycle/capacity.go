@@ -10,18 +10,17 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// few is how many hosts a region may have for the scheduler to look at each: up to
-// there that is as fast as the index, and the explanation names them all.
+// few is the largest number of hosts in a region for which the scheduler examines every host. Up to this number, a scan
+// is as fast as the index, and the explanation can name every host.
 const few = 64
 
-// View returns what the scheduler decides on: the hosts of a region, with what they
-// have left.
+// View returns the scheduler's input: the hosts of a region and their remaining capacity.
 func View(r store.Reader, region string, policy scheduler.Policy) scheduler.View {
-	many := store.Hosts.Count(r, "zone", store.Key(region, "")) > few
+	many := store.HostsByZone.Count(r, store.Key(region, "")) > few
 	return scheduler.View{Hosts: &hosts{r: r, region: region, many: many}, Policy: policy}
 }
 
-// hosts is scheduler.Hosts over the store.
+// hosts implements scheduler.Hosts on top of the store.
 type hosts struct {
 	r      store.Reader
 	region string
@@ -29,7 +28,7 @@ type hosts struct {
 }
 
 func (s *hosts) rows() iter.Seq[*model.Host] {
-	return store.Hosts.Prefix(s.r, "zone", store.Key(s.region, ""))
+	return store.HostsByZone.Prefix(s.r, store.Key(s.region, ""))
 }
 
 // Get implements scheduler.Hosts.
@@ -42,7 +41,7 @@ func (s *hosts) Get(id string) (scheduler.Host, bool) {
 	return s.toHost(h, &u), true
 }
 
-// All implements scheduler.Hosts. The order is that of zones and ids.
+// All implements scheduler.Hosts. Hosts are sorted by zone and then by ID.
 func (s *hosts) All() iter.Seq[scheduler.Host] {
 	return func(yield func(scheduler.Host) bool) {
 		for h := range s.rows() {
@@ -58,17 +57,17 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	if !s.many {
 		return nil, false
 	}
-	index, from := "spread", 0
+	index, byDevices, from := store.HostUsageBySpread, store.HostUsageBySpreadDevices, 0
 	if x.Strategy == scheduler.Pack {
-		index, from = "pack", x.MemoryMiB
+		index, byDevices, from = store.HostUsageByPack, store.HostUsageByPackDevices, x.MemoryMiB
 	}
 	pool := ""
 	if x.Pool.Class != "" {
-		index, pool, from = index+"-devices", store.PoolKey(x.Pool), store.CoarseMiB(from)
+		index, pool, from = byDevices, store.PoolKey(x.Pool), store.CoarseMiB(from)
 	}
 	prefix, start := pool+store.Key(s.region, x.Zone, x.Arch, x.Owner, ""), pool+store.RoomKey(s.region, x.Zone, x.Arch, x.Owner, from)
 	return func(yield func(scheduler.Host) bool) {
-		for u := range store.HostUsage.Range(s.r, index, prefix, start) {
+		for u := range index.Range(s.r, prefix, start) {
 			if h := store.Hosts.Get(s.r, u.ID); h != nil && !yield(s.toHost(h, u)) {
 				return
 			}
@@ -76,7 +75,7 @@ func (s *hosts) Ordered(x scheduler.Index) (iter.Seq[scheduler.Host], bool) {
 	}, true
 }
 
-// toHost is a host as the scheduler knows it.
+// toHost converts a host to the scheduler's representation.
 func (s *hosts) toHost(h *model.Host, u *model.HostUsage) scheduler.Host {
 	out := toHost(h, u)
 	out.Trust = trustIn(s.r, h)
@@ -104,13 +103,13 @@ func usage(r store.Reader, host string) model.HostUsage {
 	return model.HostUsage{ID: host}
 }
 
-// Size is what a boot takes of its host, and how much of the network it may have.
+// Size is the host capacity that a boot reserves, and the boot's network limits.
 type Size struct {
 	VCPUs, MemoryMiB int
 	Network          model.NetworkSize
 }
 
-// change writes what is held of a host, and where the index has it.
+// change writes a host's usage, and updates the fields that position the host in the scheduler's index.
 func change(tx *store.Tx, u model.HostUsage) error {
 	if u.Dedicated == 0 {
 		u.Owner = ""
@@ -121,13 +120,13 @@ func change(tx *store.Tx, u model.HostUsage) error {
 	return store.HostUsage.Put(tx, &u)
 }
 
-// Indexed reports whether the index of hosts has a host as it is.
+// Indexed reports whether a host's entry in the scheduler's index is up to date.
 func Indexed(r store.Reader, policy scheduler.Policy, id string) bool {
 	u := usage(r, id)
 	return u.Room == roomOf(r, policy, &u)
 }
 
-// Index brings the index of hosts up to date with a host's row.
+// Index updates a host's entry in the scheduler's index from the host's row.
 func Index(tx *store.Tx, policy scheduler.Policy, id string) error {
 	u := usage(tx, id)
 	room := roomOf(tx, policy, &u)
@@ -156,24 +155,24 @@ func roomOf(r store.Reader, policy scheduler.Policy, u *model.HostUsage) model.R
 	return out
 }
 
-// Allocate makes a host the Dedicated Host of an id, for an account; without an id it
-// is everybody's again.
+// Allocate makes a host an account's Dedicated Host with the given ID. An empty ID makes the host available to all
+// accounts again.
 func Allocate(tx *store.Tx, host, id, account string) error {
 	if store.Hosts.Get(tx, host) == nil {
-		return nil // it is gone
+		return nil // the host was removed
 	}
 	u := usage(tx, host)
 	u.Allocation, u.AllocatedTo = id, account
 	if id != "" {
-		u.Room.Open = false // from now on; the control loop opens it again
+		u.Room.Open = false // effective immediately; the control loop reopens it after a release
 	}
 	return change(tx, u)
 }
 
-// ReleasedShown is how long a Dedicated Host that was released is shown.
+// ReleasedShown is how long a released Dedicated Host stays visible.
 const ReleasedShown = time.Hour
 
-// ForgetReleased deletes the Dedicated Hosts that were released long ago.
+// ForgetReleased deletes the Dedicated Hosts that were released at least ReleasedShown ago.
 func ForgetReleased(tx *store.Tx) error {
 	for d := range store.DedicatedHosts.List(tx) {
 		if !d.Released.IsZero() && tx.Now().Sub(d.Released) >= ReleasedShown {
@@ -185,8 +184,8 @@ func ForgetReleased(tx *store.Tx) error {
 	return nil
 }
 
-// hold takes what a boot needs: its host's capacity, or a slot of its reservation, and
-// its place in the placement group.
+// hold reserves the resources of a boot: capacity on its host or a slot of its capacity reservation, its devices, and
+// its position in the placement group.
 func hold(tx *store.Tx, b *model.Boot) error {
 	if b.Reservation != "" {
 		if err := takeSlot(tx, b.Reservation, b.Host); err != nil {
@@ -211,14 +210,14 @@ func hold(tx *store.Tx, b *model.Boot) error {
 	return joinGroup(tx, b, 1)
 }
 
-// letGoOf gives back what a boot held.
-func letGoOf(tx *store.Tx, b *model.Boot) error {
+// releaseUsage releases the resources that hold reserved for a boot, except its devices.
+func releaseUsage(tx *store.Tx, b *model.Boot) error {
 	u := usage(tx, b.Host)
 	u.Boots--
 	vcpus, memory := b.Shared()
 	u.VCPUs -= vcpus
 	u.MemoryMiB -= memory
-	if b.LocksMemory() { // the devices themselves wait for the host: see freeDevices
+	if b.LocksMemory() { // the devices stay held until the host reports: see freeDevices
 		u.LockedMiB -= memory
 	}
 	if b.Dedicated {
@@ -237,7 +236,7 @@ func letGoOf(tx *store.Tx, b *model.Boot) error {
 	return giveSlot(tx, b.Reservation, b.Host)
 }
 
-// joinGroup counts a boot in its placement group.
+// joinGroup adds n to the number of boots that a boot's placement group has on the boot's host.
 func joinGroup(tx *store.Tx, b *model.Boot, n int) error {
 	if b.Group == "" {
 		return nil
@@ -252,7 +251,7 @@ func joinGroup(tx *store.Tx, b *model.Boot, n int) error {
 	return store.GroupHosts.Put(tx, &row)
 }
 
-// GroupOf returns a placement group as the scheduler knows it, whatever the partition.
+// GroupOf converts a placement group to the scheduler's representation, without selecting a partition.
 func GroupOf(r store.Reader, g *model.PlacementGroup) *scheduler.Group {
 	out := &scheduler.Group{Strategy: scheduler.Cluster, Partitions: g.Partitions, Members: members(r, g.ID)}
 	switch {
@@ -266,10 +265,10 @@ func GroupOf(r store.Reader, g *model.PlacementGroup) *scheduler.Group {
 	return out
 }
 
-// members returns where the boots of a placement group are.
+// members returns the hosts that have boots of a placement group.
 func members(r store.Reader, group string) []scheduler.Member {
 	var out []scheduler.Member
-	for g := range store.GroupHosts.By(r, "group", group) {
+	for g := range store.GroupHostsByGroup.All(r, group) {
 		m := scheduler.Member{Host: g.Host, Partition: g.Partition, Boots: g.Boots}
 		if h := store.Hosts.Get(r, g.Host); h != nil {
 			m.Rack, m.Zone = h.Rack, h.Zone

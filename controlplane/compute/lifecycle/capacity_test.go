@@ -64,7 +64,7 @@ func TestIndexIsWhatHostsAre(t *testing.T) {
 			case 1: // the end of a boot
 				update(func(tx *store.Tx) error {
 					for b := range store.Boots.List(tx) {
-						if err := letGoOf(tx, b); err != nil {
+						if err := releaseUsage(tx, b); err != nil {
 							return err
 						}
 						return store.Boots.Delete(tx, b.ID)
@@ -191,7 +191,7 @@ func TestSlots(t *testing.T) {
 	if r := row(); r.Slots[host] != 0 || r.Available() != 2 || r.Used != 1 || total() != 2*1024 {
 		t.Fatalf("after the host closed: %+v holds %d MiB", r, total())
 	}
-	update(func(tx *store.Tx) error { return letGoOf(tx, store.Boots.Get(tx, "i-1/1")) })
+	update(func(tx *store.Tx) error { return releaseUsage(tx, store.Boots.Get(tx, "i-1/1")) })
 	if r := row(); r.Used != 0 || r.Available() != 3 || total() != 3*1024 {
 		t.Fatalf("without instances: %+v holds %d MiB", r, total())
 	}

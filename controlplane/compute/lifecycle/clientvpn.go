@@ -10,15 +10,17 @@ import (
 
 // VPNNodes returns the target networks of a Client VPN endpoint, except those that are being removed. The first is the
 // oldest, and runs the server.
-func VPNNodes(r store.Reader, endpoint string) []*model.NATGateway {
-	all := slices.Collect(store.ClientVPNNodes.By(r, "endpoint", endpoint))
-	all = slices.DeleteFunc(all, func(n *model.NATGateway) bool { return !natWorks(n) })
-	slices.SortFunc(all, func(a, b *model.NATGateway) int { return cmp.Or(a.Created.Compare(b.Created), cmp.Compare(a.ID, b.ID)) })
+func VPNNodes(r store.Reader, endpoint string) []*model.NetworkNode {
+	all := slices.Collect(store.ClientVPNNodesByEndpoint.All(r, endpoint))
+	all = slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
+	slices.SortFunc(all, func(a, b *model.NetworkNode) int {
+		return cmp.Or(a.Created.Compare(b.Created), cmp.Compare(a.ID, b.ID))
+	})
 	return all
 }
 
 // VPNServer returns the target network that runs an endpoint's server, or nil if the endpoint has no target network.
-func VPNServer(r store.Reader, endpoint string) *model.NATGateway {
+func VPNServer(r store.Reader, endpoint string) *model.NetworkNode {
 	if nodes := VPNNodes(r, endpoint); len(nodes) > 0 {
 		return nodes[0]
 	}
@@ -27,7 +29,7 @@ func VPNServer(r store.Reader, endpoint string) *model.NATGateway {
 
 // vpnHost returns the host for a target network. It is "" if the target network stands by, or no host can run the server.
 // Any host of the region is acceptable. A move disconnects the clients, so a server never leaves a working host.
-func vpnHost(r store.Reader, n *model.NATGateway) string {
+func vpnHost(r store.Reader, n *model.NetworkNode) string {
 	subnet := store.Subnets.Get(r, n.Subnet)
 	if server := VPNServer(r, n.ClientVPN); server == nil || server.ID != n.ID || subnet == nil {
 		return ""
@@ -44,7 +46,7 @@ func vpnHost(r store.Reader, n *model.NATGateway) string {
 		if !suitable(h) {
 			continue
 		}
-		cost := []int{penalty[h.Cordoned], penalty[h.Zone != subnet.Zone], store.ClientVPNNodes.Count(r, "host", h.ID)}
+		cost := []int{penalty[h.Cordoned], penalty[h.Zone != subnet.Zone], store.ClientVPNNodesByHost.Count(r, h.ID)}
 		if best == "" || slices.Compare(cost, least) < 0 {
 			best, least = h.ID, cost
 		}
@@ -52,7 +54,8 @@ func vpnHost(r store.Reader, n *model.NATGateway) string {
 	return best
 }
 
-// ReconcileVPN gives a host to the target network that runs an endpoint's server, and to no other.
+// ReconcileVPN assigns a host to the target network that runs an endpoint's server. The other target networks get no
+// host.
 func ReconcileVPN(tx *store.Tx, endpoint string) error {
 	for _, n := range VPNNodes(tx, endpoint) {
 		if err := ReconcileNAT(tx, n.ID); err != nil {

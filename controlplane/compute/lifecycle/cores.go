@@ -10,8 +10,9 @@ import (
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
-// Nothing counts dedicated cores or huge pages. What is free follows from the host's nodes and from the boots and stray
-// guests on it, so it cannot drift, and it stays right when the host registers with another setting.
+// Dedicated cores and huge pages have no stored counters. The free amounts are derived from the host's nodes and from
+// its boots and stray guests. They therefore cannot drift, and stay correct when the host registers with a different
+// setting.
 
 // CoresOf returns the dedicated cores that an instance's next boot needs. It is zero for other instances.
 func CoresOf(i *model.Instance) scheduler.Cores {
@@ -32,7 +33,8 @@ func coresOfGuest(b *model.Boot) scheduler.Cores {
 	return scheduler.Cores{Count: b.Hardware.Cores, Threads: b.Hardware.Threads}
 }
 
-// AllNodes returns what a host has set aside for dedicated guests, used or not. It is nil if the host has no dedicated cores.
+// AllNodes returns the cores and huge pages that a host has set aside for dedicated guests, whether used or free. It
+// returns nil if the host has no dedicated cores.
 func AllNodes(h *model.Host) (nodes []scheduler.Node) {
 	if !slices.Contains(h.Features, model.FeatureDedicatedCores) {
 		return nil
@@ -52,7 +54,7 @@ func AllNodes(h *model.Host) (nodes []scheduler.Node) {
 	return nodes
 }
 
-// FreeNodes is AllNodes without what the host's guests hold.
+// FreeNodes is like AllNodes, but subtracts the cores and huge pages that the host's guests hold.
 func FreeNodes(r store.Reader, h *model.Host) []scheduler.Node {
 	nodes := AllNodes(h)
 	if nodes == nil {
@@ -71,14 +73,14 @@ type DedicatedGuest struct {
 	model.Pinning
 }
 
-// DedicatedGuests returns those of a host, including guests that are migrating to it and stray guests.
+// DedicatedGuests returns the dedicated guests of a host, including stray guests and guests that are migrating to it.
 func DedicatedGuests(r store.Reader, host string) (guests []DedicatedGuest) {
-	for b := range store.Boots.By(r, "host", host) {
+	for b := range store.BootsByHost.All(r, host) {
 		if b.Phase < model.PhaseEnded && b.Pinning.IsSet() {
 			guests = append(guests, DedicatedGuest{b.Instance, b.MemoryMiB, b.Pinning})
 		}
 	}
-	for s := range store.Strays.By(r, "host", host) {
+	for s := range store.StraysByHost.All(r, host) {
 		if s.Holds() && s.Pinning.IsSet() {
 			guests = append(guests, DedicatedGuest{s.Instance, s.MemoryMiB, s.Pinning})
 		}

@@ -26,8 +26,8 @@ func CPUModelOn(h *model.Host, nested string) model.CPUModel {
 // devices need some of that range.
 const maxModelMiB = 896 << 10
 
-// needsOwnProcessor reports whether a guest needs all address bits of its host. So does a guest with a host device, such
-// as a GPU, which cannot migrate anyway.
+// needsOwnProcessor reports whether a guest needs all address bits of its host. That is true of a very large guest, and
+// of a guest with a host device, such as a GPU, which cannot migrate anyway.
 func needsOwnProcessor(i *model.Instance, memoryMiB int) bool {
 	return len(i.Devices) > 0 || memoryMiB > maxModelMiB
 }

@@ -13,12 +13,12 @@ import (
 
 // DevicesOf yields the inventory of a host, sorted by name.
 func DevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
-	return store.Devices.Prefix(r, "id", model.DeviceID(host, ""))
+	return store.Devices.Prefix(r, model.DeviceID(host, ""))
 }
 
 // StrayWith returns the stray guest that has a device, or nil.
 func StrayWith(r store.Reader, d *model.Device) *model.Stray {
-	for s := range store.Strays.By(r, "host", d.Host) {
+	for s := range store.StraysByHost.All(r, d.Host) {
 		if s.Holds() && slices.Contains(s.Devices, d.Name) {
 			return s
 		}
@@ -37,7 +37,7 @@ func freeDevicesOf(r store.Reader, host string) iter.Seq[*model.Device] {
 	}
 }
 
-// countDevices returns what HostUsage.Devices must be for a host.
+// countDevices computes the correct value of HostUsage.Devices for a host.
 func countDevices(r store.Reader, host string) (counts []model.FreeDevices) {
 	for d := range freeDevicesOf(r, host) {
 		n := poolIndex(counts, d)
@@ -144,9 +144,9 @@ func holdsDevices(r store.Reader, b *model.Boot) bool {
 	})
 }
 
-// awaitsDevices reports whether any boot of an instance holdsDevices.
+// awaitsDevices reports whether any boot of an instance still holds devices.
 func awaitsDevices(r store.Reader, instance string) bool {
-	for b := range store.Boots.By(r, "instance", instance) {
+	for b := range store.BootsByInstance.All(r, instance) {
 		if holdsDevices(r, b) {
 			return true
 		}
@@ -243,8 +243,9 @@ func DeviceKeeper(r store.Reader, d *model.Device) string {
 	return ""
 }
 
-// needsOf returns what an adopted boot's devices would be requested as. A device that the inventory lacks gets a class that
-// cannot exist, so that the guest is not recovered without it. The next start by the user reads the type and the tag again.
+// needsOf derives an instance's device requirements from the devices of an adopted boot. A device that the inventory
+// lacks gets a class that cannot exist, so that the guest is not recovered without the device. The next start by the
+// user reads the instance type and the tag again.
 func needsOf(r store.Reader, b *model.Boot) (needs []model.DeviceNeed) {
 	for _, ref := range b.Devices {
 		need := model.DeviceNeed{Class: "(unknown)"}

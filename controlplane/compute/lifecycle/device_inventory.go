@@ -8,14 +8,12 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// This file keeps the inventory: what hosts report, and what the operator adds.
-
-// DeviceSchema is the first schema with host devices.
-const DeviceSchema = 10
+// This file maintains the device inventory: the devices that hosts report, and the devices that the operator adds.
 
 // maxFoundDevices bounds a host's report.
 const maxFoundDevices = 4096
@@ -96,8 +94,8 @@ type DeviceOffer struct {
 // AddDevice adds a device that a host has found to the inventory. Repeating a request changes nothing.
 func AddDevice(tx *store.Tx, h *model.Host, o DeviceOffer) (*model.Device, error) {
 	switch {
-	case !tx.Knows(DeviceSchema):
-		return nil, apierr.WithStatus(http.StatusConflict, "IncorrectState", "cannot add a device: %v", store.ErrUpgrading)
+	case !tx.Knows(schema.Devices):
+		return nil, store.ErrUpgrading
 	case !model.ValidDeviceClass(o.Class):
 		return nil, apierr.New("InvalidParameterValue", "invalid class %q: expected %s", apierr.Clip(o.Class), model.DeviceClassRule)
 	case !slices.Contains(h.Features, model.FeatureHostDevices):
@@ -141,7 +139,7 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 		return fmt.Sprintf("it is connected through %s, which is already in the inventory; a guest with that device would also get this one", parent)
 	case f.Network && d.Grant == "":
 		return "it has a network interface, whose traffic passes no security group; grant it to one account with --account"
-	case d.Grant != "" && store.Devices.Has(r, "grant", store.Key(d.Grant, d.Class)):
+	case d.Grant != "" && store.DevicesByGrant.Has(r, store.Key(d.Grant, d.Class)):
 		return fmt.Sprintf("account %s already has a device named %s; each granted device needs its own class", d.Grant, d.Class)
 	}
 	for _, child := range FoundOn(r, d.Host) {
@@ -149,7 +147,7 @@ func refusal(r store.Reader, d *model.Device, f *model.FoundDevice) string {
 			return fmt.Sprintf("%s is connected through it and is already in the inventory; a guest with this device would take it away", child.Name)
 		}
 	}
-	switch other := store.Devices.First(r, "class", d.Class); { // all devices of a class passed these checks
+	switch other := store.DevicesByClass.First(r, d.Class); { // all devices of a class passed these checks
 	case other == nil, other.Grant != "" && d.Grant != "":
 	case other.Grant != "" || d.Grant != "":
 		return fmt.Sprintf("the class %s cannot have both granted devices and devices for instance types; choose another class", d.Class)

@@ -10,14 +10,14 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// AssociateAddress gives a private address of an interface an Elastic IP, and returns the
-// id of the association. What either was associated with before no longer is; a public
-// address that the interface had for the time it runs goes back to the pool.
+// AssociateAddress associates an Elastic IP with a private address of an interface, and returns the association ID. It
+// replaces any previous association of either address. An auto-assigned public address that the private address had
+// returns to the pool.
 func AssociateAddress(tx *store.Tx, elastic, eni string, private netip.Addr) (string, error) {
 	if err := DisassociateAddress(tx, elastic); err != nil {
 		return "", err
 	}
-	for other := range store.ElasticIPs.By(tx, "interface", eni) {
+	for other := range store.ElasticIPsByInterface.All(tx, eni) {
 		if other.PrivateIP == private {
 			if err := DisassociateAddress(tx, other.ID); err != nil {
 				return "", err
@@ -52,11 +52,10 @@ func loose(e *model.ElasticIP) *model.ElasticIP {
 	return &next
 }
 
-// LooseElasticIPs ends the associations of an interface's Elastic IPs in their rows: all,
-// or those with the given private addresses. The interface's own row is the caller's to
-// change or delete.
+// LooseElasticIPs clears the associations in the rows of an interface's Elastic IPs. If of is not nil, it clears only
+// the associations with those private addresses. The caller must update or delete the interface's row.
 func LooseElasticIPs(tx *store.Tx, eni string, of []netip.Addr) error {
-	for e := range store.ElasticIPs.By(tx, "interface", eni) {
+	for e := range store.ElasticIPsByInterface.All(tx, eni) {
 		if of != nil && !slices.Contains(of, e.PrivateIP) {
 			continue
 		}
@@ -67,7 +66,7 @@ func LooseElasticIPs(tx *store.Tx, eni string, of []netip.Addr) error {
 	return nil
 }
 
-// setPublic writes the public address of a private one.
+// setPublic sets the public address that is mapped to a private address of an interface.
 func setPublic(tx *store.Tx, eni string, private, public netip.Addr) error {
 	old := store.Interfaces.Get(tx, eni)
 	if old == nil {

@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// CannotEncrypt is why a host without the current tunnel key takes no guests: they would not reach those of other hosts.
+// CannotEncrypt is the reason that a host without the current tunnel key accepts no guests. They could not reach the
+// guests of other hosts.
 const CannotEncrypt = "tunnels between hosts are encrypted, and this host has no key; see `mica encryption status`"
 
 // HasTunnelKey reports whether a host has reported its key of a generation.

@@ -8,14 +8,14 @@ import (
 )
 
 // EndpointNodes returns the nodes of an interface endpoint, except those that are being deleted.
-func EndpointNodes(r store.Reader, endpoint string) []*model.NATGateway {
-	all := slices.Collect(store.EndpointNodes.By(r, "endpoint", endpoint))
-	return slices.DeleteFunc(all, func(n *model.NATGateway) bool { return !natWorks(n) })
+func EndpointNodes(r store.Reader, endpoint string) []*model.NetworkNode {
+	all := slices.Collect(store.EndpointNodesByEndpoint.All(r, endpoint))
+	return slices.DeleteFunc(all, func(n *model.NetworkNode) bool { return !natWorks(n) })
 }
 
 // endpointHost returns the host for an endpoint's node, or "" if no host can run it. It prefers the subnet's zone, but
 // accepts any host in the region, because a small cloud has fewer hosts than zones. A node never leaves a working host.
-func endpointHost(r store.Reader, n *model.NATGateway) string {
+func endpointHost(r store.Reader, n *model.NetworkNode) string {
 	if n.ServiceBalancer != "" {
 		return serviceHost(r, n)
 	}
@@ -31,7 +31,7 @@ func endpointHost(r store.Reader, n *model.NATGateway) string {
 		if !suitable(h) || subnet == nil {
 			continue
 		}
-		cost := []int{penalty[h.Cordoned], penalty[h.Zone != subnet.Zone], store.EndpointNodes.Count(r, "host", h.ID)}
+		cost := []int{penalty[h.Cordoned], penalty[h.Zone != subnet.Zone], store.EndpointNodesByHost.Count(r, h.ID)}
 		if best == "" || slices.Compare(cost, least) < 0 {
 			best, least = h.ID, cost
 		}
@@ -55,12 +55,12 @@ func EndEndpoint(tx *store.Tx, e *model.VPCEndpoint) error {
 }
 
 // removeEndpointNode deletes a node that no host runs any more.
-func removeEndpointNode(tx *store.Tx, n *model.NATGateway) error {
+func removeEndpointNode(tx *store.Tx, n *model.NetworkNode) error {
 	return errorsOf(store.Interfaces.Delete(tx, n.Interface), store.EndpointNodes.Delete(tx, n.ID), removeEndedEndpoint(tx, n.Endpoint))
 }
 
 func removeEndedEndpoint(tx *store.Tx, id string) error {
-	if e := store.VPCEndpoints.Get(tx, id); e == nil || !e.Deleting || store.EndpointNodes.Has(tx, "endpoint", id) {
+	if e := store.VPCEndpoints.Get(tx, id); e == nil || !e.Deleting || store.EndpointNodesByEndpoint.Has(tx, id) {
 		return nil
 	}
 	return store.VPCEndpoints.Delete(tx, id)

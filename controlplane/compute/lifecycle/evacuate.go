@@ -11,26 +11,25 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// How a draining host is emptied: so many guests leave it at once, and one that did not
-// come through so often is stopped.
+// Limits for draining a host: how many guests migrate away at the same time, and how many migrations of a guest may
+// fail before the guest is stopped.
 const (
 	leavingAtOnce = 2
 	leavingTries  = 2
 )
 
-// byDrain is the requester of the migrations of a drain.
+// byDrain is the requester recorded for migrations that a drain starts.
 const byDrain = "drain"
 
-// Evacuated is what one look at a draining host has begun.
+// Evacuated is the result of one call to Evacuate.
 type Evacuated struct {
-	Moving  []string          // instances that move now
-	Waiting []string          // those that will when others have, when they run, or when a host is back
-	Stopped map[string]string // those that cannot move, and why
+	Moving  []string          // instances whose migration was started
+	Waiting []string          // instances that wait for other migrations, a pending operation or a host
+	Stopped map[string]string // instances that were stopped because they cannot migrate, with the reasons
 }
 
-// Evacuate cordons a host and has what runs on it moved elsewhere, a few at once. What
-// cannot move is stopped, as Drain does it. It is to be called again until the host is
-// empty: see Leaving.
+// Evacuate cordons a host and migrates its instances to other hosts, a few at a time. An instance that cannot migrate
+// is stopped, as by Drain. Call Evacuate repeatedly until the host is empty: see Leaving.
 func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, err error) {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -46,7 +45,7 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 	out.Stopped = map[string]string{}
 	leaving := 0
 	for _, b := range live(tx, id) {
-		if b.Incoming() { // it comes to a host that is to be empty
+		if b.Incoming() { // a guest is migrating to the draining host
 			if err := CancelMove(tx, b, "host "+id+" is being drained"); err != nil {
 				return out, err
 			}
@@ -60,7 +59,8 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 		switch {
 		case i == nil || i.Epoch != b.Epoch || i.Effective() != model.WantRunning || IncomingMigration(tx, i.ID) != nil:
 			continue
-		case leaving >= leavingAtOnce || b.Phase < model.PhaseRunning || changesDisks(tx, i.ID) || loadsVolume(tx, i.ID) != nil || ReplacingRoot(tx, i.ID) != nil: // one that starts moves when it runs
+		// A guest that is starting migrates once it runs.
+		case leaving >= leavingAtOnce || b.Phase < model.PhaseRunning || changesDisks(tx, i.ID) || loadsVolume(tx, i.ID) != nil || ReplacingRoot(tx, i.ID) != nil:
 			out.Waiting = append(out.Waiting, i.ID)
 			continue
 		}
@@ -85,11 +85,11 @@ func Evacuate(tx *store.Tx, id string, policy scheduler.Policy) (out Evacuated, 
 	return out, nil
 }
 
-// away reports whether what cannot move from a host now may be able to soon: hosts lose
-// touch for a moment whenever the leader changes, and guests that are on their way hold
-// room at both ends. No guest is stopped for that.
+// away reports whether a guest that cannot migrate from a host now may be able to migrate soon. Hosts disconnect
+// briefly whenever the leader changes, and migrating guests hold capacity on both hosts. Neither is a reason to stop a
+// guest.
 func away(r store.Reader, from *model.Host) bool {
-	for h := range store.Hosts.By(r, "zone", store.Key(from.Region, from.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(from.Region, from.Zone)) {
 		if !h.Up && (h.ID == from.ID || !h.Cordoned) {
 			return true
 		}
@@ -102,11 +102,11 @@ func away(r store.Reader, from *model.Host) bool {
 	return false
 }
 
-// leave begins to move an instance, or says why it cannot be moved, and whether that is
-// final: room and hosts come back.
+// leave starts the migration of an instance. If the instance cannot migrate, leave returns the reason and whether it is
+// final. A lack of capacity and a host that is down are not final.
 func leave(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string, final bool, err error) {
 	failed, last := 0, ""
-	for b := range store.Boots.By(tx, "instance", i.ID) {
+	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if b.Move.By == byDrain && b.Move.Epoch == i.Epoch && b.Migrating() && b.Phase >= model.PhaseEnded {
 			failed, last = failed+1, b.Reason.Message
 		}
@@ -121,7 +121,7 @@ func leave(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string
 	return "", false, err
 }
 
-// hostOf returns the host of an instance's present boot.
+// hostOf returns the host of an instance's current boot.
 func hostOf(r store.Reader, i *model.Instance) model.Host {
 	if b := Boot(r, i); b != nil {
 		if h := store.Hosts.Get(r, b.Host); h != nil {
@@ -131,7 +131,7 @@ func hostOf(r store.Reader, i *model.Instance) model.Host {
 	return model.Host{}
 }
 
-// Leaving reports whether Evacuate has something to do on a host.
+// Leaving reports whether Evacuate has work to do on a host.
 func Leaving(r store.Reader, h *model.Host) bool {
 	return h.Draining && slices.ContainsFunc(live(r, h.ID), func(b *model.Boot) bool {
 		i := store.Instances.Get(r, b.Instance)
@@ -139,8 +139,7 @@ func Leaving(r store.Reader, h *model.Host) bool {
 	})
 }
 
-// retired is the reason for the stop of an instance whose host is drained and which cannot
-// be moved.
+// retired returns the state reason for an instance that is stopped because its host is draining and it cannot migrate.
 func retired(why string) model.Reason {
 	out := Retired
 	out.Message += ", and the instance cannot be migrated: " + strings.TrimPrefix(why, out.Code+": ")

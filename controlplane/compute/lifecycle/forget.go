@@ -7,7 +7,7 @@ import (
 
 // HostWithRemains returns a host that has not yet confirmed that nothing of an instance's guest is left, or "".
 func HostWithRemains(r store.Reader, i *model.Instance) string {
-	for b := range store.Boots.By(r, "instance", i.ID) {
+	for b := range store.BootsByInstance.All(r, i.ID) {
 		unreleased := (b.Epoch == i.Epoch || b.Migrating()) && b.Phase < model.PhaseReleased && store.Hosts.Get(r, b.Host) != nil
 		if unreleased || b.Phase < model.PhaseEnded || holdsDevices(r, b) {
 			return b.Host

@@ -11,11 +11,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// Retired is the reason for the stop of an instance whose host is drained.
+// Retired is the state reason for an instance that is stopped because its host is being drained.
 var Retired = model.ReasonFor("Server.ScheduledStop", "Stopped due to a scheduled retirement: its host is being drained")
 
-// Cordon lets a host take new boots, or not. It changes nothing that runs. A host that
-// is not cordoned is not draining either, and is trusted again if launches failed there.
+// Cordon cordons or uncordons a host. A cordoned host accepts no new boots, and its running guests are unaffected.
+// Uncordoning also ends a drain and clears the host's record of failed launches.
 func Cordon(tx *store.Tx, id string, on bool) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || h.Cordoned == on && (on || !h.Draining && h.Failing == (model.Failing{})) {
@@ -29,8 +29,8 @@ func Cordon(tx *store.Tx, id string, on bool) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// Drain cordons a host and stops what is to run on it, as its users would: guests are
-// asked to shut down. It returns the instances that it stopped.
+// Drain cordons a host and stops the instances that should be running on it. As with a user's stop, the guests are
+// asked to shut down. It returns the IDs of the instances that it stopped.
 func Drain(tx *store.Tx, id string) (stopped []string, err error) {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -56,7 +56,7 @@ func Drain(tx *store.Tx, id string) (stopped []string, err error) {
 	return stopped, nil
 }
 
-// stopFor ends an instance's guest for a reason of the operator's.
+// stopFor stops or terminates an instance on the operator's behalf, and records the reason.
 func stopFor(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason) error {
 	next := *i
 	next.Desired, next.DesiredAt, next.ForceStop, next.Reason = d, tx.Now(), false, why
@@ -68,10 +68,10 @@ func stopFor(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason)
 	return err
 }
 
-// live returns the boots that a host has not ended.
+// live returns the boots on a host that have not ended.
 func live(r store.Reader, host string) []*model.Boot {
 	var out []*model.Boot
-	for b := range store.Boots.By(r, "host", host) {
+	for b := range store.BootsByHost.All(r, host) {
 		if b.Phase < model.PhaseEnded {
 			out = append(out, b)
 		}
@@ -79,14 +79,13 @@ func live(r store.Reader, host string) []*model.Boot {
 	return out
 }
 
-// Remove takes a host out of the cluster for good: it cannot register again. It refuses
-// as long as anything is there that would be lost: guests, volumes, snapshots, a
-// Dedicated Host, reserved capacity. The host must be cordoned, so that nothing new
-// comes while it is emptied.
+// Remove permanently removes a host from the cluster, so that it cannot register again. It fails while the host has
+// anything that would be lost: guests, volumes, snapshots, a Dedicated Host or reserved capacity. The host must be
+// cordoned, so that nothing new is placed on it while it is being emptied.
 func Remove(tx *store.Tx, id string) error { return removeHost(tx, id, false) }
 
-// RemoveLost removes a host that is down and will not come back. Its volumes return to their snapshots, and what has no other
-// copy is given up. It returns what it did.
+// RemoveLost removes a host that is down and will not come back. Its volumes are restored from their snapshots, and
+// data without another copy is abandoned. It returns the affected resources and the outcome for each.
 func RemoveLost(tx *store.Tx, id string, policy scheduler.Policy) ([]copies.Item, error) {
 	if err := mayGiveUp(tx, id); err != nil {
 		return nil, err
@@ -114,7 +113,7 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	}
 	u := usage(tx, id)
 	var volumes, leftovers []*model.Volume
-	for v := range store.Volumes.By(tx, "host", id) {
+	for v := range store.VolumesByHost.All(tx, id) {
 		if v.Host == id || v.From == id {
 			volumes = append(volumes, v)
 		} else {
@@ -157,14 +156,14 @@ func removeHost(tx *store.Tx, id string, lost bool) error {
 	return errorsOf(store.Hosts.Delete(tx, id), markUnreachable(tx))
 }
 
-// Lost is the reason for the end of an instance whose host was given up.
+// lostReason returns the state reason for an instance that is terminated because its host was lost.
 func lostReason(host string) model.Reason {
 	return model.ReasonFor("Server.HostLost", fmt.Sprintf("host %s was lost, together with the instance's volume", host))
 }
 
-// GiveUp lets go of all that is on a host that is down and will not come back: its
-// instances are terminated, its volumes deleted, its Dedicated Host released. What has
-// storage that other hosts have too is for Recover, and is left alone.
+// GiveUp abandons everything on a host that is down and will not come back. It terminates the host's instances, deletes
+// its volumes or marks them as lost, and releases its Dedicated Host. It refuses a host with shared storage, because
+// Recover can move that host's instances.
 func GiveUp(tx *store.Tx, id string) error {
 	if err := mayGiveUp(tx, id); err != nil || store.Hosts.Get(tx, id) == nil {
 		return err
@@ -172,7 +171,7 @@ func GiveUp(tx *store.Tx, id string) error {
 	if err := Cordon(tx, id, true); err != nil {
 		return err
 	}
-	if err := loseVolumes(tx, id, slices.Collect(store.Volumes.By(tx, "host", id))); err != nil {
+	if err := loseVolumes(tx, id, slices.Collect(store.VolumesByHost.All(tx, id))); err != nil {
 		return err
 	}
 	for _, b := range live(tx, id) { // their root volumes are on other hosts
@@ -183,12 +182,12 @@ func GiveUp(tx *store.Tx, id string) error {
 	if err := loseSnapshots(tx, id); err != nil {
 		return err
 	}
-	for _, r := range slices.Collect(store.CapacityReservations.By(tx, "slot", id)) {
+	for _, r := range slices.Collect(store.CapacityReservationsBySlot.All(tx, id)) {
 		if err := dropSlotsOn(tx, r, id); err != nil {
 			return err
 		}
 	}
-	if d := store.DedicatedHosts.First(tx, "host", id); d != nil {
+	if d := store.DedicatedHostsByHost.First(tx, id); d != nil {
 		next := *d
 		next.Released, next.Host = tx.Now(), ""
 		if err := store.DedicatedHosts.Put(tx, &next); err != nil {
@@ -218,7 +217,7 @@ func abandonBoot(tx *store.Tx, b *model.Boot) error {
 	return ReportBoot(tx, b.Host, BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: model.PhaseReleased, Cause: model.EndFailed, Reason: why})
 }
 
-// loseVolumes notes that a host has nothing of some volumes any more.
+// loseVolumes records that a host's files of the given volumes are lost.
 func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 	for _, v := range volumes {
 		if err := giveUp(tx, v, host); err != nil {
@@ -236,7 +235,7 @@ func loseVolumes(tx *store.Tx, host string, volumes []*model.Volume) error {
 // giveUp terminates an instance whose root volume is lost with a host.
 func giveUp(tx *store.Tx, v *model.Volume, host string) error {
 	if i := store.Instances.Get(tx, v.Instance); i != nil && i.RootVolume == v.ID && v.Holder() == host {
-		if i.Terminated.IsZero() { // first: else it would be started again
+		if i.Terminated.IsZero() { // terminate first, or the instance would be restarted
 			if err := stopFor(tx, i, model.WantTerminated, lostReason(host)); err != nil {
 				return err
 			}
@@ -250,8 +249,8 @@ func giveUp(tx *store.Tx, v *model.Volume, host string) error {
 	return nil
 }
 
-// loseVolume notes that a host is lost with what it has of a volume. One that was to stay is shown
-// to its owner as lost; one that was on its way there is where it was.
+// loseVolume records that a host was lost together with its file of a volume. A persistent volume is shown to its owner
+// as lost. A volume that was being copied to the host stays on its source host.
 func loseVolume(tx *store.Tx, id, host string) error {
 	v := store.Volumes.Get(tx, id)
 	if v == nil {
@@ -277,8 +276,7 @@ func loseVolume(tx *store.Tx, id, host string) error {
 	return store.Volumes.Put(tx, lost)
 }
 
-// dropSlotsOn lets go of a reservation's slots on one host; the control loop looks for
-// room elsewhere.
+// dropSlotsOn releases a reservation's slots on one host. The control loop then looks for capacity on other hosts.
 func dropSlotsOn(tx *store.Tx, r *model.CapacityReservation, host string) error {
 	row := *r
 	row.Slots = row.CloneSlots()

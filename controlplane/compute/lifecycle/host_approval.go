@@ -9,11 +9,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A host says itself in which zone it is, on which storage its volumes are, and how much room it
-// has. The operator may have fixed that with the token that it joined with. Then another word of
-// the host's waits until it is approved.
+// A host reports its own zone, storage and size. The operator may have fixed these values in the host's join token. In
+// that case, a different value from the host takes effect only after the operator approves it.
 
-// Claim writes what a host says of itself to its row, as far as the operator lets it.
+// Claim writes the zone, storage and size that a host reports (said) to its row, within the limits that the operator
+// has fixed. A report that conflicts with those limits is kept in Claimed for approval.
 func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	had := model.Claims{Zone: row.Zone, Storage: row.Storage, VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB}
 	use := said
@@ -39,7 +39,7 @@ func Claim(row *model.Host, fixed, said model.Claims, now time.Time) {
 	row.Region = use.Zone[:max(0, len(use.Zone)-1)]
 }
 
-// changes says how claims differ.
+// changes describes the differences between two sets of claims.
 func changes(from, to model.Claims) string {
 	var out []string
 	if from.Zone != to.Zone {
@@ -57,7 +57,7 @@ func changes(from, to model.Claims) string {
 	return strings.Join(out, "; ")
 }
 
-// Waits says which word of a host waits for the operator, for people, or nothing.
+// Waits returns a message that describes the change of a host that awaits the operator's approval, or "".
 func Waits(h *model.Host) string {
 	if h.Claimed == (model.Claims{}) {
 		return ""
@@ -70,13 +70,13 @@ func Waits(h *model.Host) string {
 	return out
 }
 
-// misplaced reports whether a host may be elsewhere than the operator said: then boots that are
-// placed there might not find what they need.
+// misplaced reports whether a host claims a different zone or storage than the operator fixed. Boots that are placed on
+// such a host might not find the resources that they need.
 func misplaced(h *model.Host) bool {
 	return h.Claimed != (model.Claims{}) && (h.Claimed.Zone != h.Zone || h.Claimed.Storage != h.Storage)
 }
 
-// Approve takes a host's word about itself, which is what the operator wants from now on.
+// Approve accepts the zone, storage and size that a host reports. They replace the values that the operator had fixed.
 func Approve(tx *store.Tx, id string) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || h.Claimed == (model.Claims{}) {

@@ -9,22 +9,22 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A host on which launches fail stays the emptiest, and would be given them all. After
-// failingFrom failures in a row it is passed over, for a time that grows with each further
-// one; then it is given one boot at a time, until a guest runs there.
+// A host on which launches fail remains the emptiest host, and would therefore receive every launch. After failingFrom
+// consecutive failures, the host is skipped for a period that grows with each further failure. It then receives one
+// boot at a time until a guest runs there.
 //
-// What counts against a host has to be its own fault, or one image that boots nowhere would
-// close them all: it said that its disk is full, or the same boot ran on another host.
+// A failure counts only if it is the host's own fault: the host reported that its disk is full, or the same boot ran on
+// another host. Otherwise one unbootable image would exclude every host.
 const (
 	failingFrom  = 2
 	failingFirst = time.Minute
 	failingMost  = 30 * time.Minute
 )
 
-// codeDiskFull is what hosts say of a boot for which their disk has no room.
+// codeDiskFull is the reason code that a host reports when its disk has no space for a boot.
 const codeDiskFull = "Server.InsufficientVolumeCapacity"
 
-// codeNoImage is what they say where no server has the image's file.
+// codeNoImage is the reason code that a host reports when no server has the image's file.
 const codeNoImage = "Client.InvalidSnapshot.NotFound"
 
 // blame counts a failed launch against a host.
@@ -42,7 +42,7 @@ func blame(tx *store.Tx, host string, why model.Reason) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// acquit forgets a host's failed launches.
+// acquit clears a host's record of failed launches.
 func acquit(tx *store.Tx, host string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil || h.Failing == (model.Failing{}) {
@@ -53,7 +53,7 @@ func acquit(tx *store.Tx, host string) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// verdictOn draws the conclusions for hosts from a boot that runs now, or failed.
+// verdictOn updates the hosts' records of failed launches after a boot has started to run or has failed.
 func verdictOn(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseEnded {
 		if b.Cause == model.EndFailed && b.Reason.Code == codeDiskFull {
@@ -63,7 +63,7 @@ func verdictOn(tx *store.Tx, b *model.Boot) error {
 	}
 	for _, a := range b.Attempts {
 		if a.Reason.Code == codeDiskFull || a.Reason.Code == codeNoImage {
-			continue // the first counts already, and the second is not their fault
+			continue // a full disk was already counted, and a missing image is not the host's fault
 		}
 		if err := blame(tx, a.Host, a.Reason); err != nil {
 			return err
@@ -72,7 +72,7 @@ func verdictOn(tx *store.Tx, b *model.Boot) error {
 	return acquit(tx, b.Host)
 }
 
-// tryOut notes the boot by which a failing host is tried again.
+// tryOut records a boot as the trial launch of its host, if the host is failing.
 func tryOut(tx *store.Tx, b *model.Boot) error {
 	h := store.Hosts.Get(tx, b.Host)
 	if h == nil || h.Failing.Launches < failingFrom {
@@ -83,12 +83,12 @@ func tryOut(tx *store.Tx, b *model.Boot) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// RetryDue reports whether Retry has something to do.
+// RetryDue reports whether a failing host's backoff has expired, so that Retry should be called.
 func RetryDue(h *model.Host, now time.Time) bool {
 	return !h.Failing.Until.IsZero() && !now.Before(h.Failing.Until)
 }
 
-// Retry lets a failing host whose pause is over be tried again.
+// Retry allows a trial launch on a failing host whose backoff has expired.
 func Retry(tx *store.Tx, id string) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil || !RetryDue(h, tx.Now()) {
@@ -99,7 +99,7 @@ func Retry(tx *store.Tx, id string) error {
 	return store.Hosts.Put(tx, &next)
 }
 
-// Trouble says, for people, why a host that is up and open is passed over, or nothing.
+// Trouble returns a message that explains why the scheduler skips a host that is up and not cordoned, or "".
 func Trouble(h *model.Host) string {
 	switch {
 	case h.Unready != "":
@@ -116,7 +116,7 @@ func Trouble(h *model.Host) string {
 	return fmt.Sprintf("%d consecutive launches failed; the host is %s. Last error: %s", h.Failing.Launches, until, h.Failing.Why.Message)
 }
 
-// trustIn says how many boots may be placed on a host, after those that failed there.
+// trustIn returns a host's trust level, which limits the boots that are placed on the host after failed launches.
 func trustIn(r store.Reader, h *model.Host) scheduler.Trust {
 	switch {
 	case h.Failing.Launches < failingFrom:
@@ -125,7 +125,7 @@ func trustIn(r store.Reader, h *model.Host) scheduler.Trust {
 		return scheduler.Failing
 	}
 	if b := store.Boots.Get(r, h.Failing.Trial); b != nil && b.Phase < model.PhaseRunning {
-		return scheduler.Failing // it is being tried
+		return scheduler.Failing // a trial launch is in progress
 	}
 	return scheduler.OnTrial
 }

@@ -8,7 +8,7 @@ import (
 
 // RequireZones restricts a request to the hosts that answer from hosted zones, if the VPC has a private zone.
 func RequireZones(r store.Reader, vpc string, request *scheduler.Request) {
-	if store.HostedZones.Has(r, "vpc", vpc) {
+	if store.HostedZonesByVPC.Has(r, vpc) {
 		request.Features = append(request.Features, model.FeatureHostedZones)
 	}
 }

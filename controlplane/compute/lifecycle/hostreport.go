@@ -8,16 +8,17 @@ import (
 	"strconv"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// HostReport is what a host says of itself: see agent.proto's HostStatus.
+// HostReport is a host's report about itself: see agent.proto's HostStatus.
 type HostReport struct {
 	DiskMiB, FreeMiB, GrowthMiB int
 	Unready                     string
 	Machines                    []string
 	CPU                         string
-	Processor                   model.Processor // zero: not known now
+	Processor                   model.Processor // zero if currently unknown
 	Firmware                    []string
 	Repository, RepositoryPlace string
 	LANs                        []LANReport
@@ -25,8 +26,8 @@ type HostReport struct {
 	Edge                        model.HostEdge
 }
 
-// ReportHost takes a host's word about itself. Saying it again changes nothing. A host that
-// has more room than when its disk was full is tried again at once.
+// ReportHost records a host's report about itself. Repeating a report changes nothing. If launches failed because the
+// host's disk was full and the host now has more free space, its backoff ends immediately.
 func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	h := store.Hosts.Get(tx, id)
 	if h == nil {
@@ -38,14 +39,14 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 	next.Firmware = r.Firmware
 	next.LANs = hostLANs(tx, r.LANs)
 	reportEncryption(tx, &next, r.Encryption)
-	if tx.Knows(11) {
+	if tx.Knows(schema.EdgeRouting) {
 		next.Edge = r.Edge
 	}
 	next.Repository, next.RepositoryPlace = clip(r.Repository), clip(r.RepositoryPlace)
-	if tx.Knows(13) {
+	if tx.Knows(schema.Copies) {
 		next.LastRepository = cmp.Or(next.Repository, h.Repository, h.LastRepository)
 	}
-	if r.Processor.Features != "" && tx.Knows(10) {
+	if r.Processor.Features != "" && tx.Knows(schema.CPUModels) {
 		next.Processor = r.Processor
 	}
 	if len(r.Machines) > 0 {
@@ -63,16 +64,16 @@ func ReportHost(tx *store.Tx, id string, r HostReport) error {
 
 	// A host that moves to the backups' repository has copied its snapshots, and RepositoryMoved is about to say so.
 	plan := store.BackupPlans.Get(tx, model.BackupPlanID)
-	if !tx.Knows(13) || next.Repository == "" || next.Repository == h.Repository || plan != nil && plan.Repository == next.Repository {
+	if !tx.Knows(schema.Copies) || next.Repository == "" || next.Repository == h.Repository || plan != nil && plan.Repository == next.Repository {
 		return nil
 	}
 	return markUnreachable(tx)
 }
 
-// A guest keeps the machine type that it was started with, and can move only to hosts whose
-// hypervisor knows it. So new guests get the newest that all hosts of their zone have.
+// A guest keeps the machine type that it was started with, and can migrate only to hosts whose hypervisor supports that
+// type. New guests therefore get the newest type that all hosts of their zone support.
 
-// MachinesChosen reports whether ChooseMachines has nothing to do.
+// MachinesChosen reports whether every host already has the machine type that ChooseMachines would select.
 func MachinesChosen(r store.Reader) bool {
 	for h, machine := range machines(r) {
 		if h.Machine != machine {
@@ -82,7 +83,7 @@ func MachinesChosen(r store.Reader) bool {
 	return true
 }
 
-// ChooseMachines writes down what new guests are started with on each host.
+// ChooseMachines records the machine type for new guests in each host's row.
 func ChooseMachines(tx *store.Tx) error {
 	for h, machine := range machines(tx) {
 		if h.Machine == machine {
@@ -97,14 +98,14 @@ func ChooseMachines(tx *store.Tx) error {
 	return nil
 }
 
-// machines returns the machine type for new guests of each host; none where fewer than two
-// hosts of the zone say what they have.
+// machines returns each host's machine type for new guests. It is "" if fewer than two hosts of the zone report their
+// machine types.
 func machines(r store.Reader) map[*model.Host]string {
 	type group struct{ region, zone, arch, hypervisor string }
 	type common struct {
 		hosts int
-		last  []string // as the last host has them
-		all   []string // that all hosts have
+		last  []string // the previous host's machine types
+		all   []string // the machine types that all hosts support
 	}
 	found := map[group]*common{}
 	out := map[*model.Host]string{}
@@ -132,13 +133,13 @@ func machines(r store.Reader) map[*model.Host]string {
 	return out
 }
 
-// upstream is QEMU's own name of a machine type. Distributions have more, with their names.
+// upstream matches upstream QEMU's names of machine types. Distributions add types with their own names.
 var upstream = regexp.MustCompile(`^(pc-q35|virt)-(\d+)\.(\d+)$`)
 
 var digits = regexp.MustCompile(`\d+`)
 
-// newer compares machine types. QEMU's own come after those of distributions, as they are
-// known to more hosts that may come.
+// newer compares machine types. Upstream types rank above those of distributions, because hosts that join later are
+// more likely to support them.
 func newer(a, b string) int {
 	version := func(s string) (out []int) {
 		for _, d := range digits.FindAllString(s, -1) {

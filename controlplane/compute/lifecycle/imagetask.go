@@ -12,11 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// TasksShown is for how long a task that imported or exported images is shown after its end.
+// TasksShown is how long an import or export task stays visible after it has ended.
 const TasksShown = 7 * 24 * time.Hour
 
-// ImportSnapshot has a host make a snapshot of a disk in a file. The caller has filled in whose it is, where the file is, what
-// its user says of it, and how it is encrypted.
+// ImportSnapshot creates a pending snapshot, and assigns a host to import it from a disk image file. The caller must
+// have set the owner, the file's location, the details that the user supplied, and the encryption.
 func ImportSnapshot(tx *store.Tx, s model.Snapshot) (*model.Snapshot, error) {
 	h, err := Importer(tx, s.Region, &s.Import)
 	if err != nil {
@@ -68,21 +68,23 @@ func supportsGrant(h *model.Host, g model.BucketGrant) bool {
 	return !g.Is() || slices.Contains(h.Features, model.FeatureBuckets)
 }
 
-// carrier is a host of a region that is up, imports and exports disks, and fits; of several the one that is at fewest.
+// carrier returns a host of a region that is up, supports disk imports and exports, and satisfies fits. It chooses the
+// host with the fewest snapshots and tasks in progress, and returns nil if no host is suitable.
 func carrier(r store.Reader, region string, fits func(*model.Host) bool) (best *model.Host) {
 	least := 0
 	for h := range store.Hosts.List(r) {
 		if !h.Up || !h.Transfers || h.Region != region || !fits(h) {
 			continue
 		}
-		if at := store.Snapshots.Count(r, "busy", h.ID) + store.ImageTasks.Count(r, "busy", h.ID); best == nil || at < least {
+		if at := store.SnapshotsByBusy.Count(r, h.ID) + store.ImageTasksByBusy.Count(r, h.ID); best == nil || at < least {
 			best, least = h, at
 		}
 	}
 	return best
 }
 
-// BeginExport has a host write an image into a bucket. The caller has filled in what is to be written, and where.
+// BeginExport assigns a host to export an image to a bucket. The caller must have set the task's source and
+// destination.
 func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 	t.Host, t.State, t.Stage = exporter(tx, t, ""), model.TaskActive, "pending"
 	if t.Host == "" && t.Grant.Is() {
@@ -94,7 +96,7 @@ func BeginExport(tx *store.Tx, t *model.ImageTask) error {
 	return store.ImageTasks.Put(tx, t)
 }
 
-// exporter is a host besides one that reaches what a task exports.
+// exporter returns a host other than besides that can access the image that a task exports, or "".
 func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	s := store.Snapshots.Get(r, t.SnapshotID)
 	h := carrier(r, t.Region, func(h *model.Host) bool {
@@ -106,7 +108,7 @@ func exporter(r store.Reader, t *model.ImageTask, besides string) string {
 	return h.ID
 }
 
-// reportExport takes a host's word about an image that it exports.
+// reportExport applies a host's report about an export task.
 func reportExport(tx *store.Tx, host string, r SnapshotReport) error {
 	t := store.ImageTasks.Get(tx, r.ID)
 	if t == nil || !t.Exports() {
@@ -135,7 +137,8 @@ func endTask(tx *store.Tx, t *model.ImageTask, state, message string) error {
 	return store.ImageTasks.Put(tx, t)
 }
 
-// CancelTask ends a task for its user, and deletes what it has made. That the task is active is for the caller to see to.
+// CancelTask cancels a task at its user's request, and deletes the snapshots that the task has created. The caller must
+// check that the task is active.
 func CancelTask(tx *store.Tx, t *model.ImageTask, reason string) error {
 	next := *t
 	if err := endTask(tx, &next, model.TaskDeleted, reason); err != nil {
@@ -144,7 +147,7 @@ func CancelTask(tx *store.Tx, t *model.ImageTask, reason string) error {
 	return dropImported(tx, &next)
 }
 
-// dropImported deletes the snapshots that a task has made.
+// dropImported deletes the snapshots that a task has created.
 func dropImported(tx *store.Tx, t *model.ImageTask) error {
 	for _, d := range t.Disks {
 		s := store.Snapshots.Get(tx, d.Snapshot)
@@ -158,9 +161,9 @@ func dropImported(tx *store.Tx, t *model.ImageTask) error {
 	return nil
 }
 
-// settleTasks moves on the tasks that import a snapshot. One that fails leaves nothing.
+// settleTasks advances the tasks that import a snapshot. If a task fails, the snapshots that it created are deleted.
 func settleTasks(tx *store.Tx, s *model.Snapshot) error {
-	for _, t := range slices.Collect(store.ImageTasks.By(tx, "snapshot", s.ID)) {
+	for _, t := range slices.Collect(store.ImageTasksBySnapshot.All(tx, s.ID)) {
 		next := *t
 		next.Disks = slices.Clone(t.Disks)
 		whole := true
@@ -191,18 +194,18 @@ func settleTasks(tx *store.Tx, s *model.Snapshot) error {
 	return nil
 }
 
-// SettleTask ends the tasks for which all snapshots are there, of those that import one.
+// SettleTask advances the tasks that import a snapshot, and completes each task whose snapshots are all complete.
 func SettleTask(tx *store.Tx, snapshot string) error {
 	return settleTasks(tx, store.Snapshots.Get(tx, snapshot))
 }
 
-// ImportedRoot is the root device of imported images, as EC2 calls it.
+// ImportedRoot is EC2's root device name for imported images.
 const ImportedRoot = "/dev/sda1"
 
-// finishImport makes the image that a task is for.
+// finishImport completes an import task and creates its image.
 func finishImport(tx *store.Tx, t *model.ImageTask) error {
 	t.Progress, t.Stage = 100, ""
-	if t.Arch == "" { // it was for the snapshot alone
+	if t.Arch == "" { // the task imports only a snapshot
 		return endTask(tx, t, model.TaskCompleted, "")
 	}
 	root := store.Snapshots.Get(tx, t.Disks[0].Snapshot)
@@ -238,7 +241,7 @@ func finishImport(tx *store.Tx, t *model.ImageTask) error {
 // name gets a suffix, as a later release of a catalog image does.
 func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) {
 	i.Name, i.Public = cmp.Or(want.Name, i.Name), want.Public
-	for other := range store.Images.By(r, "name", store.Key(i.Account, i.Region, i.Name)) {
+	for other := range store.ImagesByName.All(r, store.Key(i.Account, i.Region, i.Name)) {
 		if other.State != ImageDeregistered {
 			i.Name = i.Name[:min(len(i.Name), 119)] + "-" + i.ID[len(i.ID)-8:]
 			break
@@ -252,9 +255,10 @@ func describeImported(r store.Reader, i *model.Image, want model.ImportedImage) 
 	}
 }
 
-// loseTransfers gives what a host that goes was to import and export to others. What no other can do has failed.
+// loseTransfers reassigns the imports and exports of a lost or removed host to other hosts. A transfer that no other
+// host can take over fails.
 func loseTransfers(tx *store.Tx, host string) error {
-	for _, t := range slices.Collect(store.ImageTasks.By(tx, "busy", host)) {
+	for _, t := range slices.Collect(store.ImageTasksByBusy.All(tx, host)) {
 		next := *t
 		if next.Host = exporter(tx, t, host); next.Host == "" {
 			if err := endTask(tx, &next, model.TaskFailed, "the task's host was lost, and no other host can access the image"); err != nil {
@@ -264,7 +268,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 			return err
 		}
 	}
-	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 		if s.State != model.SnapshotPending || !s.Import.Is() {
 			continue
 		}
@@ -283,7 +287,7 @@ func loseTransfers(tx *store.Tx, host string) error {
 	return nil
 }
 
-// ForgetTasks removes what has been over for long.
+// ForgetTasks deletes the tasks that ended at least TasksShown ago.
 func ForgetTasks(tx *store.Tx) error {
 	for t := range store.ImageTasks.List(tx) {
 		if !t.Ended.IsZero() && tx.Now().Sub(t.Ended) >= TasksShown {

@@ -60,7 +60,8 @@ func dataSnapshot(tx *store.Tx, root *model.Snapshot, position int) *model.Snaps
 	return s
 }
 
-// describeMachine gives an imported image its platform, and what the descriptor of an OVA says where the task says nothing.
+// describeMachine sets the platform of an imported image. It also applies the settings of an OVA's descriptor that the
+// task does not specify.
 func describeMachine(tx *store.Tx, t *model.ImageTask, root *model.Snapshot, i *model.Image) error {
 	a := root.Import.Appliance
 	if t.BootMode == "" && i.BootMode == "uefi" {

@@ -22,7 +22,7 @@ func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota Snapsho
 	disks := min(max(s.Import.Appliance.Disks, r.Appliance.Disks), maxOVADisks)
 	var why string
 	switch {
-	case s.Import.OVA.All && disks > 1 && store.Snapshots.Count(tx, "owner", store.Key(s.Account, s.Region))+disks-1 > count:
+	case s.Import.OVA.All && disks > 1 && store.SnapshotsByOwner.Count(tx, store.Key(s.Account, s.Region))+disks-1 > count:
 		why = fmt.Sprintf("the OVA's %d disks would exceed the account's quota of %d snapshots", disks, count)
 	case r.SizeGiB > s.SizeGiB && store.SnapshotGiB(tx, s.Account, s.Region)+r.SizeGiB-s.SizeGiB > gib:
 		why = fmt.Sprintf("the disk's %d GiB would exceed the account's quota of %d GiB of snapshots", r.SizeGiB, gib)
@@ -30,7 +30,7 @@ func CheckImportQuota(tx *store.Tx, host string, r SnapshotReport, quota Snapsho
 		return nil
 	}
 	message := "ClientError: SnapshotLimitExceeded: " + why + ". Delete snapshots or request a higher quota, and import it again."
-	for _, t := range slices.Collect(store.ImageTasks.By(tx, "snapshot", s.ID)) {
+	for _, t := range slices.Collect(store.ImageTasksBySnapshot.All(tx, s.ID)) {
 		next := *t
 		if err := endTask(tx, &next, model.TaskFailed, message); err != nil {
 			return err

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -23,7 +24,7 @@ func editInheritance(tx *store.Tx, instance string, edit func(*model.Inheritance
 	edit(&next)
 
 	switch {
-	case !tx.Knows(14):
+	case !tx.Knows(schema.Inheritance):
 		return nil
 	case len(next.Disks) > 0 || len(next.TPM) > 0:
 		return store.Inheritances.Put(tx, &next)
@@ -76,7 +77,7 @@ func occupy(tx *store.Tx, v *model.Volume, i *model.Instance) error {
 func lineage(r store.Reader, v *model.Volume) []string {
 	all := []string{v.ID}
 	for _, id := range copies.Ancestors(r, v) {
-		if store.Snapshots.First(r, "volume", id) != nil {
+		if store.SnapshotsByVolume.First(r, id) != nil {
 			all = append(all, id)
 		}
 	}
@@ -87,12 +88,12 @@ func lineage(r store.Reader, v *model.Volume) []string {
 // It returns nil if there is nothing to fetch, or if a host of the zone could not take the state back.
 func TPMHost(tx *store.Tx, i *model.Instance) *model.Host {
 	root := store.Volumes.Get(tx, i.RootVolume)
-	if root == nil || root.Missing || !tx.Knows(14) || !slices.Contains(i.Firmware, model.FirmwareTPM) || InheritedTPM(tx, root) != nil {
+	if root == nil || root.Missing || !tx.Knows(schema.Inheritance) || !slices.Contains(i.Firmware, model.FirmwareTPM) || InheritedTPM(tx, root) != nil {
 		return nil
 	}
 
 	holder := store.Hosts.Get(tx, root.Holder())
-	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if !slices.Contains(h.Features, model.FeatureTPMTransfer) {
 			return nil
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Found is what a host has of one instance, or one detached volume. The state may be older than the host's knowledge, because it
-// was restored, or newer, because the host was off. See DESIGN.md.
+// Found is a host's inventory entry for one instance or one detached volume. The state may be older than the host's
+// information, because the state was restored, or newer, because the host was off. See DESIGN.md.
 type Found struct {
 	Instance string
 	Volumes  []FoundVolume
@@ -18,19 +18,20 @@ type Found struct {
 	Epoch, LastEpoch int64
 	Cause            model.EndCause
 	DiskDeleted      bool
-	// Assigned says that the host was not finished with that boot. Guest has its rows, unless the guest has migrated away.
+	// Assigned means that the host was not finished with that boot. Guest contains the boot's rows, unless the guest
+	// has migrated away.
 	Assigned bool
 	Guest    *Adoption
 }
 
-// TakeFound brings the state up to what a host has.
+// TakeFound updates the state from one entry of a host's inventory.
 func TakeFound(tx *store.Tx, host string, f Found) error {
 	i := store.Instances.Get(tx, f.Instance)
 	if i == nil && f.Assigned && f.Cause == model.EndNone {
 		// The guest becomes a stray, and Adopt records the volumes that are as new as it is.
 		f.Volumes = slices.DeleteFunc(slices.Clone(f.Volumes), func(v FoundVolume) bool { return store.Volumes.Get(tx, v.ID) == nil })
 	}
-	if i != nil && f.LastEpoch > i.LastEpoch { // the host would refuse an epoch that it has had
+	if i != nil && f.LastEpoch > i.LastEpoch { // the host would refuse an epoch that it has already seen
 		next := *i
 		next.LastEpoch = f.LastEpoch
 		if err := store.Instances.Put(tx, &next); err != nil {
@@ -61,8 +62,8 @@ func TakeFound(tx *store.Tx, host string, f Found) error {
 	return err
 }
 
-// restoreRuns reports whether the operator is restoring the cloud. Only then may a host claim what the state has on another
-// host, or have a guest adopted.
+// restoreRuns reports whether the operator is restoring the cloud. Only during a restore may a host claim resources
+// that the state places on another host, or have a guest adopted.
 func restoreRuns(r store.Reader) bool {
 	p := store.BackupPlans.Get(r, model.BackupPlanID)
 	return p != nil && p.Restore.Running()
@@ -74,7 +75,7 @@ func speaksFor(r store.Reader, host string, i *model.Instance) bool {
 	return restoreRuns(r) || root == nil || root.Missing || slices.Contains(root.Hosts(), host)
 }
 
-// takeBoot makes the host's latest boot the instance's, if it is later than the state's.
+// takeBoot makes the host's latest boot the instance's current boot, if it is later than the boot in the state.
 func takeBoot(tx *store.Tx, host string, f Found) error {
 	i := store.Instances.Get(tx, f.Instance)
 	b := Boot(tx, i)
@@ -112,7 +113,8 @@ func takeBoot(tx *store.Tx, host string, f Found) error {
 	return detachUnused(tx, f)
 }
 
-// restoredSince reports whether an instance's root volume was restored elsewhere after all that a host knows.
+// restoredSince reports whether an instance's root volume was restored on another host after the latest change that
+// this host knows of.
 func restoredSince(r store.Reader, i *model.Instance, host string, f Found) bool {
 	var known time.Time
 	for _, v := range f.Volumes {
@@ -121,7 +123,7 @@ func restoredSince(r store.Reader, i *model.Instance, host string, f Found) bool
 	return Obsolete(store.Volumes.Get(r, i.RootVolume), host, known)
 }
 
-// hasItsVolumes reports whether the state now has all volumes of a guest attached, and within its host's reach.
+// hasItsVolumes reports whether, in the state, all volumes of a guest are attached to it and accessible from its host.
 func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	return !slices.ContainsFunc(guest.volumes(), func(found model.Volume) bool {
 		v := store.Volumes.Get(r, found.ID)
@@ -129,10 +131,10 @@ func hasItsVolumes(r store.Reader, host string, guest *Adoption) bool {
 	})
 }
 
-// stopAt releases all boots of an instance, and leaves it stopped after the boot of an epoch.
+// stopAt releases all boots of an instance, and leaves the instance stopped at the given epoch.
 func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	last := model.Boot{Instance: i.ID, Account: i.Account}
-	for _, b := range slices.Collect(store.Boots.By(tx, "instance", i.ID)) {
+	for _, b := range slices.Collect(store.BootsByInstance.All(tx, i.ID)) {
 		if b.Epoch == i.Epoch {
 			last.VCPUs, last.MemoryMiB, last.Network = b.VCPUs, b.MemoryMiB, b.Network
 		}
@@ -154,7 +156,7 @@ func stopAt(tx *store.Tx, i *model.Instance, host string, epoch int64) error {
 	return errorsOf(store.Instances.Put(tx, &next), releaseAddresses(tx, &next), guestGone(tx, i.ID, false))
 }
 
-// releaseBoot ends a boot that a later boot proves to be over.
+// releaseBoot releases a boot that must have ended, because a later boot exists.
 func releaseBoot(tx *store.Tx, b *model.Boot) error {
 	if b.Phase >= model.PhaseReleased {
 		return nil
@@ -162,7 +164,7 @@ func releaseBoot(tx *store.Tx, b *model.Boot) error {
 	end := *b
 	if end.Phase, end.LastChange = model.PhaseReleased, tx.Now(); b.Phase < model.PhaseEnded {
 		end.Cause = model.EndAsked
-		if err := letGoOf(tx, b); err != nil {
+		if err := releaseUsage(tx, b); err != nil {
 			return err
 		}
 	}

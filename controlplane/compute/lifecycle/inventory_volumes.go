@@ -9,10 +9,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// FoundVolume is a volume of which a host has the whole file.
+// FoundVolume is a volume whose complete file is on a host.
 type FoundVolume struct {
 	model.Volume
-	// Copying says that another host was copying the file.
+	// Copying means that another host was copying the file.
 	Copying bool
 }
 
@@ -21,9 +21,10 @@ func Obsolete(row *model.Volume, host string, filled time.Time) bool {
 	return row != nil && row.Filled.After(filled) && !slices.Contains(row.Hosts(), host)
 }
 
-// NoteAbsent marks the volumes as missing that the state has on a host, and that the host does not list. Another host may have them.
+// NoteAbsent marks a volume as missing if the state places it on a host and the host's inventory does not list it.
+// Another host may have the volume.
 func NoteAbsent(tx *store.Tx, host string, listed map[string]bool) error {
-	for _, v := range slices.Collect(store.Volumes.By(tx, "host", host)) {
+	for _, v := range slices.Collect(store.VolumesByHost.All(tx, host)) {
 		if v.Holder() != host || listed[v.ID] || v.From != "" || v.State == model.VolumeDeleting {
 			continue
 		}
@@ -118,7 +119,7 @@ func isLater(r store.Reader, host string, f Found, found FoundVolume, row *model
 	}
 }
 
-// withFile returns a row with what a host knows of the volume's file.
+// withFile returns a copy of a volume's row, updated with a host's information about the volume's file.
 func withFile(r store.Reader, row *model.Volume, host string, found *model.Volume) *model.Volume {
 	next := *row
 	next.Host, next.From, next.Moves, next.Missing, next.Fault = host, "", max(row.Moves, found.Moves), false, ""
@@ -150,7 +151,7 @@ func lastAttachmentChange(v *model.Volume) time.Time {
 	return v.Attached
 }
 
-// detachAt detaches a volume as of an earlier time, so that what another host knows of later times still counts.
+// detachAt detaches a volume as of an earlier time, so that later changes that another host reports still apply.
 func detachAt(tx *store.Tx, id string, at time.Time) error {
 	if v := store.Volumes.Get(tx, id); v.Instance != "" {
 		if err := volumeDetached(tx, v); err != nil {

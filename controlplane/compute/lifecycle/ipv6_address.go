@@ -36,7 +36,7 @@ func RequireIPv6(r store.Reader, i *model.Instance, request *scheduler.Request) 
 const pickAttempts = 256
 
 // AddIPv6Address appends an IPv6 address of the subnet to an interface, which the caller then stores. If wanted is the
-// zero Addr, the address is random. The errors wrap those above.
+// zero Addr, the address is random. The errors wrap the sentinel errors of this file.
 func AddIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, wanted netip.Addr) error {
 	if wanted.IsValid() {
 		a := model.IPv6Address{IP: wanted, Chosen: true}
@@ -69,7 +69,7 @@ func AddIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, wanted
 		return nil
 	}
 	var ranges []netip.Prefix
-	for reservation := range store.CIDRReservations.By(r, "subnet", s.ID) {
+	for reservation := range store.CIDRReservationsBySubnet.All(r, s.ID) {
 		if reservation.Type == "prefix" && reservation.CIDR.Addr().Is6() {
 			ranges = append(ranges, reservation.CIDR)
 		}
@@ -92,8 +92,8 @@ func checkIPv6Address(r store.Reader, s *model.Subnet, eni *model.Interface, a m
 	case slices.Contains(reservedIPv6(s), a.IP):
 		return ErrIPv6Reserved
 	case store.InterfaceWithIPv6(r, a.IP) != nil, store.LANIDInUse(r, a.LANID()),
-		store.Strays.Has(r, "address", store.Key(s.ID, a.IP.String())),
-		store.Strays.Has(r, "address", store.Key(s.ID, netip.PrefixFrom(a.IP, model.IPv6PrefixBits).Masked().String())),
+		store.StraysByAddress.Has(r, store.Key(s.ID, a.IP.String())),
+		store.StraysByAddress.Has(r, store.Key(s.ID, netip.PrefixFrom(a.IP, model.IPv6PrefixBits).Masked().String())),
 		slices.Contains(eni.IPv6Addrs(), a.IP),
 		slices.ContainsFunc(eni.IPv6Prefixes, func(p netip.Prefix) bool { return p.Contains(a.IP) }):
 		return ErrIPv6InUse
@@ -107,7 +107,7 @@ func checkIPv6Prefix(r store.Reader, s *model.Subnet, eni *model.Interface, p ne
 		return ErrIPv6OutsideSubnet
 	case slices.ContainsFunc(reservedIPv6(s), p.Contains):
 		return ErrIPv6Reserved
-	case store.IPv6PrefixInUse(r, p), store.Strays.Has(r, "address", store.Key(s.ID, p.String())),
+	case store.IPv6PrefixInUse(r, p), store.StraysByAddress.Has(r, store.Key(s.ID, p.String())),
 		slices.Contains(eni.IPv6Prefixes, p), slices.ContainsFunc(eni.IPv6Addrs(), p.Contains):
 		return ErrIPv6InUse
 	}
@@ -130,7 +130,7 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 		return nil
 	}
 	var reserved []netip.Prefix
-	for reservation := range store.CIDRReservations.By(r, "subnet", s.ID) {
+	for reservation := range store.CIDRReservationsBySubnet.All(r, s.ID) {
 		reserved = append(reserved, reservation.CIDR)
 	}
 	free := subtract(s.IPv6.CIDR, reserved)
@@ -138,7 +138,7 @@ func unreservedIPv6(r store.Reader, s *model.Subnet) []netip.Prefix {
 	return free
 }
 
-// subtract returns the ranges that cover what is left of an IPv6 range without the holes.
+// subtract returns the prefixes that cover an IPv6 range after the holes are removed from it.
 func subtract(p netip.Prefix, holes []netip.Prefix) []netip.Prefix {
 	var inside []netip.Prefix
 	for _, hole := range holes {

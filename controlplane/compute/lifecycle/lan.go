@@ -12,7 +12,7 @@ import (
 // LANReport is the result of a host's check of a LAN's device: see agent.proto's LANStatus.
 type LANReport struct{ ID, Problem, Warning string }
 
-// hostLANs returns what is stored of a host's reports. It leaves out LANs that do not exist.
+// hostLANs converts a host's LAN reports to their stored form. It leaves out LANs that do not exist.
 func hostLANs(r store.Reader, reports []LANReport) (out model.HostLANs) {
 	note := func(notes *map[string]string, id, text string) {
 		if *notes == nil {

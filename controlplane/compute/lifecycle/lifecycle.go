@@ -1,13 +1,11 @@
-// Package lifecycle moves instances, boots, volumes and public addresses through
-// their lives. Its functions work on a transaction and are the only ones that change
-// those states: package ec2 calls them for users, dispatch for the hosts' reports,
-// control when time has passed.
+// Package lifecycle implements the state transitions of instances, boots, volumes and public addresses. Its functions
+// run in a transaction, and no other code changes those states. Package ec2 calls them for user requests, package
+// dispatch for host reports, and package control when time has passed.
 //
-// What follows from a state is decided by decide, a pure function over tables;
-// Settle carries it out. Settle is level-triggered: it may be called for any instance
-// at any time; DueAt says when it has something to do next. ReportBoot and the functions
-// that change what is wanted settle at once, in the same transaction, so that no
-// reader sees a guest that is gone with an address that is still taken.
+// The pure, table-driven function decide chooses the next transition, and Settle applies it. Settle is level-triggered,
+// so it may be called for any instance at any time. DueAt returns the time at which Settle next has work to do.
+// ReportBoot and the functions that change the desired state settle the instance in the same transaction, so no reader
+// sees a guest that has ended but still holds its address.
 package lifecycle
 
 import (
@@ -19,42 +17,42 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// The deadlines of states that are not final, and how long what is final is shown.
+// The deadlines of transitional states, and how long a final state stays visible.
 const (
-	// LaunchLimit is how long a boot may take to its guest's first instruction:
-	// fetching a large image between hosts is the longest part of it.
+	// LaunchLimit is how long a boot may take until its guest executes the first instruction. The longest step is
+	// fetching a large image from another machine.
 	LaunchLimit = 15 * time.Minute
-	// StopLimit is how long a guest has to shut down, by itself or asked to. The host
-	// forces it sooner; this holds if the host did not.
+	// StopLimit is how long a guest has to shut down, whether on its own or on request. The host normally forces the
+	// guest off sooner. This limit applies if the host did not.
 	StopLimit = 5 * time.Minute
 	// HibernateLimit is how long a host has to save a guest's memory.
 	HibernateLimit = 30 * time.Minute
-	// SilenceLimit is when users see that a host does not carry out an end.
+	// SilenceLimit is how long a host may take to end a guest before users are told that the host is not responding.
 	SilenceLimit = 10 * time.Minute
-	// TerminatedShown is how long a terminated instance is shown.
+	// TerminatedShown is how long a terminated instance stays visible.
 	TerminatedShown = time.Hour
 )
 
-// Boot returns the boot of an instance's present epoch, or nil.
+// Boot returns the boot of an instance's current epoch, or nil.
 func Boot(r store.Reader, i *model.Instance) *model.Boot {
 	return store.Boots.Get(r, model.BootID(i.ID, i.Epoch))
 }
 
-// State returns an instance's state as EC2 names it.
+// State returns an instance's EC2 state.
 func State(r store.Reader, i *model.Instance) model.State { return model.StateOf(i, Boot(r, i)) }
 
-// Want is what a host is to do with a boot.
+// Want is the action that a host must take for a boot.
 type Want int
 
-// What hosts are asked for: see agent.proto's Boot.Want.
+// The actions that can be requested of a host: see agent.proto's Boot.Want.
 const (
 	Run     Want = iota
-	End          // ask the guest to shut down, then force it
-	Destroy      // force it at once
+	End          // ask the guest to shut down, then force it off
+	Destroy      // force the guest off immediately
 )
 
-// WantOf says what is to become of an instance's present boot. A terminated
-// instance's guest gets time to shut down only if one of its volumes is to be kept.
+// WantOf returns the action that the host must take for an instance's current boot. The guest of a terminated instance
+// gets time to shut down only if one of its volumes will be kept.
 func WantOf(r store.Reader, i *model.Instance, b *model.Boot) Want {
 	want := i.Effective()
 	switch {
@@ -71,20 +69,19 @@ func WantOf(r store.Reader, i *model.Instance, b *model.Boot) Want {
 	return End
 }
 
-// Begin makes the boot of an instance's present epoch on a host, and takes the host's
-// capacity. The caller has placed it with View in this transaction, and put the
-// instance. The boot before the last is forgotten; the last stays for its timeline.
+// Begin creates the boot of an instance's current epoch on a host, and reserves the host's capacity. The caller must
+// have placed the boot with View and stored the instance, both in this transaction. The previous boot is kept for its
+// timeline, and older boots are deleted.
 func Begin(tx *store.Tx, i *model.Instance, size Size, host, why string) error {
 	return BeginIn(tx, i, size, scheduler.Assignment{Host: host, Partition: i.Placement.Partition, Why: why})
 }
 
-// BeginIn is Begin for a boot that the scheduler gave a partition, or a slot of a capacity
-// reservation.
+// BeginIn is like Begin, for a boot to which the scheduler assigned a partition or a slot of a capacity reservation.
 func BeginIn(tx *store.Tx, i *model.Instance, size Size, assignment scheduler.Assignment) error {
 	return start(tx, i, newBoot(tx, i, i.Epoch, size, assignment))
 }
 
-// start writes an instance's new boot, and takes what it holds.
+// start writes an instance's new boot, and reserves the boot's resources.
 func start(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	if err := pickDevices(tx, i, b); err != nil {
 		return err
@@ -115,10 +112,10 @@ func newBoot(tx *store.Tx, i *model.Instance, epoch int64, size Size, assignment
 	}
 }
 
-// forgetBoots deletes the boots before the last. One that a guest was to move to is kept
-// until its host has nothing of it: a guest that never ran may be there.
+// forgetBoots deletes the boots that are older than the previous boot. The destination boot of a migration is kept
+// until its host has released it, because that host may have a guest that never ran.
 func forgetBoots(tx *store.Tx, i *model.Instance) error {
-	boots := slices.Collect(store.Boots.By(tx, "instance", i.ID))
+	boots := slices.Collect(store.BootsByInstance.All(tx, i.ID))
 	last := int64(0)
 	for _, b := range boots {
 		if b.Epoch < i.Epoch && !b.Migrating() {
@@ -136,8 +133,8 @@ func forgetBoots(tx *store.Tx, i *model.Instance) error {
 	return nil
 }
 
-// Stop records that an instance is to be stopped, and why, as EC2 says it. It changes
-// nothing if that is so already; force then still counts, and gives up the memory of one that is hibernated.
+// Stop sets an instance's desired state to stopped, with EC2's state reason. If that is already the desired state, only
+// force has an effect: it forces the stop, and discards the saved memory of a hibernated instance.
 func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantStopped {
 		if !force || i.ForceStop && i.Memory == "" {
@@ -151,8 +148,7 @@ func Stop(tx *store.Tx, i *model.Instance, force bool) error {
 	return want(tx, i, model.WantStopped, force)
 }
 
-// Terminate records that an instance is to be terminated. It changes nothing if that
-// is so already.
+// Terminate sets an instance's desired state to terminated. It changes nothing if that is already the desired state.
 func Terminate(tx *store.Tx, i *model.Instance, force bool) error {
 	if i.Effective() == model.WantTerminated {
 		return nil
@@ -171,7 +167,7 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	if err := store.Instances.Put(tx, &next); err != nil {
 		return err
 	}
-	if !inGuest(tx, i.ID) { // it waited for its next start
+	if !inGuest(tx, i.ID) { // the instance was waiting for its next boot
 		if err := errorsOf(releaseAddresses(tx, i), guestGone(tx, i.ID, false)); err != nil {
 			return err
 		}
@@ -180,7 +176,7 @@ func want(tx *store.Tx, i *model.Instance, d model.Desired, force bool) error {
 	return err
 }
 
-// ImpairedSince returns since when an instance fails a status check; zero if it does not.
+// ImpairedSince returns the time at which an instance began to fail a status check, or zero if it is not failing.
 func ImpairedSince(r store.Reader, i *model.Instance) time.Time {
 	if b := Boot(r, i); b != nil && b.Phase < model.PhaseEnded {
 		if h := store.Hosts.Get(r, b.Host); h != nil && !h.Up {

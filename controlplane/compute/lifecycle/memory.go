@@ -38,15 +38,16 @@ func followMemory(tx *store.Tx, i *model.Instance, b *model.Boot) (*model.Instan
 	return &next, store.Instances.Put(tx, &next)
 }
 
-// dropMemory has an instance's next guest boot, and says why where the instance was shown as hibernated.
+// dropMemory discards an instance's saved memory, so that its next guest boots normally. If the instance was shown as
+// hibernated, why becomes the message of its state reason.
 func dropMemory(i *model.Instance, why string) {
 	if i.Memory, i.Saved = "", (model.SavedGuest{}); i.Reason.Code == codeHibernated {
 		i.Reason = model.ReasonFor("Client.UserInitiatedShutdown", why)
 	}
 }
 
-// ReportTemplate takes a host's word on the template of a fast launch. The first host to finish decides the state;
-// hosts without the template boot their guests.
+// ReportTemplate applies a host's report about the template of a fast launch. The first host to finish decides the
+// state. Hosts without the template boot their guests normally.
 func ReportTemplate(tx *store.Tx, id, failure string) error {
 	f := store.FastLaunches.Get(tx, id)
 	if f == nil || f.State != model.FastLaunchEnabling {
@@ -62,7 +63,7 @@ func ReportTemplate(tx *store.Tx, id, failure string) error {
 
 // endFastLaunches has hosts delete all accounts' templates of an image.
 func endFastLaunches(tx *store.Tx, i *model.Image) error {
-	for _, f := range slices.Collect(store.FastLaunches.By(tx, "region", i.Region)) {
+	for _, f := range slices.Collect(store.FastLaunchesByRegion.All(tx, i.Region)) {
 		if f.Image != i.ID {
 			continue
 		}

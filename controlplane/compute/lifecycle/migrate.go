@@ -12,17 +12,16 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A migration is a boot of the next epoch on another host, which the guest of the present
-// one moves to. Until the source has said that it let go of its guest for ever, the
-// instance's epoch is the source's, and the destination runs nothing. That report is
-// what makes the destination's the present one: see moved. The source alone can say that
-// the guest stays; whoever wants a migration cancelled asks it.
+// A migration is a boot of the next epoch on another host, to which the guest of the current boot moves. Until the
+// source host reports that it has permanently given up the guest, the instance keeps the source boot's epoch and the
+// destination runs nothing. That report makes the destination boot the current boot: see moved. Only the source host
+// can confirm that the guest stays, so a request to cancel a migration goes to the source host.
 
 // MoveLimit is how long a migration may take before it is cancelled.
 const MoveLimit = 30 * time.Minute
 
-// Migrate begins to move a running instance to another host, and returns the boot that it
-// moves to. to is the id of that host; empty leaves it to the scheduler.
+// Migrate starts the live migration of a running instance, and returns the destination boot. to is the ID of the
+// destination host. If it is empty, the scheduler chooses the host.
 func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.Boot, error) {
 	i := store.Instances.Get(tx, id)
 	old, err := movable(tx, i)
@@ -35,7 +34,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	if was.Storage == "" {
 		request.DiskMiB = diskMiB(tx, id)
 	}
-	for _, v := range volumesOf(tx, id) { // they are still to delete what the guest would bring
+	for _, v := range volumesOf(tx, id) { // avoid hosts that still have to delete an old copy of a volume
 		request.Avoid = append(request.Avoid, v.Leftovers...)
 	}
 	var others string
@@ -74,7 +73,7 @@ func Migrate(tx *store.Tx, id, to, by string, policy scheduler.Policy) (*model.B
 	return b, hold(tx, b)
 }
 
-// movable returns the boot of an instance that can be moved, or says why it cannot.
+// movable returns the current boot of an instance that can migrate, or an error that says why it cannot.
 func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	if i == nil {
 		return nil, apierr.New("InvalidInstanceID.NotFound", "the instance does not exist")
@@ -117,9 +116,9 @@ func movable(r store.Reader, i *model.Instance) (*model.Boot, error) {
 	return b, nil
 }
 
-// IncomingMigration returns the boot that an instance moves to, or nil.
+// IncomingMigration returns the destination boot of an instance's migration in progress, or nil.
 func IncomingMigration(r store.Reader, instance string) *model.Boot {
-	for b := range store.Boots.By(r, "instance", instance) {
+	for b := range store.BootsByInstance.All(r, instance) {
 		if b.Incoming() {
 			return b
 		}
@@ -127,11 +126,11 @@ func IncomingMigration(r store.Reader, instance string) *model.Boot {
 	return nil
 }
 
-// destinations are the hosts of the instance's zone that can take its guest, and, for people,
-// why one of the others cannot.
+// destinations returns the hosts of the instance's zone to which its guest can migrate. It also returns a message that
+// explains why one of the other hosts is unsuitable.
 func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.Host) (out []string, others string) {
 	out = []string{}
-	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
 		if h.ID == was.ID {
 			continue
 		}
@@ -144,7 +143,7 @@ func destinations(r store.Reader, i *model.Instance, b *model.Boot, was *model.H
 	return out, others
 }
 
-// unfit says why a host cannot take a running guest from another, or nothing.
+// unfit returns the reason that a running guest cannot migrate from host was to host h, or "".
 func unfit(b *model.Boot, was, h *model.Host) string {
 	machine := cmp.Or(b.MachineSeen, b.Machine)
 	switch {
@@ -177,7 +176,7 @@ func unfit(b *model.Boot, was, h *model.Host) string {
 	return ""
 }
 
-// CancelMove asks for a migration to be given up. If it is too late for that, it goes on.
+// CancelMove requests the cancellation of a migration. If it is too late to cancel, the migration continues.
 func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return nil
@@ -187,8 +186,8 @@ func CancelMove(tx *store.Tx, b *model.Boot, why string) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// MoveDue returns why a migration is to be cancelled now, or nothing, and if it is not,
-// when to look again.
+// MoveDue returns the reason that a migration must be cancelled now. If there is no reason, it returns "" and the time
+// at which to check again.
 func MoveDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time.Time) {
 	if !b.Incoming() || b.Move.Cancel != "" {
 		return "", time.Time{}
@@ -206,8 +205,8 @@ func MoveDue(r store.Reader, b *model.Boot, now time.Time) (why string, due time
 	return "", due
 }
 
-// reportComing takes a destination's report of a boot that a guest is to move to. One
-// that has ended there before the source let go does not concern the instance.
+// reportComing applies a host's report about the destination boot of a migration. If that boot ends before the source
+// host has given up the guest, the instance is unaffected.
 func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase >= model.PhaseEnded {
 		why := st.Reason.Message
@@ -228,7 +227,7 @@ func reportComing(tx *store.Tx, b *model.Boot, st BootReport) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// stays ends a migration: the guest is where it was.
+// stays ends a migration as failed. The guest stays on the source host.
 func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	next := *b
 	next.Phase, next.Cause, next.LastChange = phase, model.EndFailed, tx.Now()
@@ -236,13 +235,13 @@ func stays(tx *store.Tx, b *model.Boot, phase model.Phase, why string) error {
 	if err := store.Boots.Put(tx, &next); err != nil {
 		return err
 	}
-	if err := errorsOf(letGoOf(tx, b), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
+	if err := errorsOf(releaseUsage(tx, b), bringVolumes(tx, b.Instance, b.Move.From)); err != nil {
 		return err
 	}
 	return note(tx, model.BootID(b.Instance, b.Move.Epoch), fmt.Sprintf("stays (boot %d)", b.Epoch), why)
 }
 
-// staysBySource takes a source's word that its guest will not move as a boot.
+// staysBySource applies a source host's report that its guest will not migrate to the boot of the given epoch.
 func staysBySource(tx *store.Tx, source *model.Boot, epoch int64, why string) error {
 	b := store.Boots.Get(tx, model.BootID(source.Instance, epoch))
 	if b == nil || !b.Incoming() || b.Move.Epoch != source.Epoch {
@@ -251,8 +250,8 @@ func staysBySource(tx *store.Tx, source *model.Boot, epoch int64, why string) er
 	return stays(tx, b, model.PhaseEnded, why)
 }
 
-// moved makes the boot that the guest has moved to the present one. Without such a boot
-// the guest is lost; it returns why.
+// moved makes the destination boot of a completed migration the instance's current boot. If that boot no longer exists,
+// the guest is lost, and moved returns the reason.
 func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason, err error) {
 	b := IncomingMigration(tx, i.ID)
 	if b == nil || b.Move.Epoch != old.Epoch {
@@ -267,7 +266,7 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 		return nil, err
 	}
 	for _, v := range volumesOf(tx, i.ID) {
-		if v.Arriving { // it was attached meanwhile, and has not moved
+		if v.Arriving { // it was attached during the migration, and has not moved
 			continue
 		}
 		row := *v
@@ -281,8 +280,8 @@ func moved(tx *store.Tx, i *model.Instance, old *model.Boot) (lost *model.Reason
 	return nil, errorsOf(store.Instances.Put(tx, &inst), bringVolumes(tx, i.ID, b.Host))
 }
 
-// dropComing gives up the migration of a boot that ends otherwise: its host said so, or
-// it was fenced.
+// dropComing abandons the migration of a boot that has ended for another reason: its host reported the end, or was
+// fenced.
 func dropComing(tx *store.Tx, old *model.Boot, why string) error {
 	b := IncomingMigration(tx, old.Instance)
 	if b == nil || b.Move.Epoch != old.Epoch {
@@ -291,7 +290,7 @@ func dropComing(tx *store.Tx, old *model.Boot, why string) error {
 	return stays(tx, b, model.PhaseEnded, why)
 }
 
-// note adds a moment to a boot's timeline.
+// note adds an event to a boot's timeline.
 func note(tx *store.Tx, id, name, detail string) error {
 	b := store.Boots.Get(tx, id)
 	if b == nil || len(b.Steps) >= maxSteps {

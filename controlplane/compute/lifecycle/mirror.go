@@ -10,7 +10,7 @@ import (
 
 // EndMirrorSessions deletes the sessions of an interface that is being deleted.
 func EndMirrorSessions(tx *store.Tx, eni string) error {
-	for _, s := range slices.Collect(store.MirrorSessions.By(tx, "interface", eni)) {
+	for _, s := range slices.Collect(store.MirrorSessionsByInterface.All(tx, eni)) {
 		if err := store.MirrorSessions.Delete(tx, s.ID); err != nil {
 			return err
 		}
@@ -20,7 +20,7 @@ func EndMirrorSessions(tx *store.Tx, eni string) error {
 
 // RequireMirroring restricts a request to the hosts that mirror traffic, if an interface of the instance has a session.
 func RequireMirroring(r store.Reader, i *model.Instance, request *scheduler.Request) {
-	if slices.ContainsFunc(i.Interfaces, func(eni string) bool { return store.MirrorSessions.Has(r, "interface", eni) }) {
+	if slices.ContainsFunc(i.Interfaces, func(eni string) bool { return store.MirrorSessionsByInterface.Has(r, eni) }) {
 		request.Features = append(request.Features, model.FeatureMirroring)
 	}
 }
@@ -35,7 +35,7 @@ func MirrorReceiver(r store.Reader, source *model.Interface, target string) (fou
 	candidates := []string{t.Interface}
 	if t.Balancer != "" {
 		candidates = nil
-		for node := range store.BalancerNodes.By(r, "balancer", t.Balancer) {
+		for node := range store.BalancerNodesByBalancer.All(r, t.Balancer) {
 			candidates = append(candidates, node.Interface)
 		}
 	}
@@ -52,7 +52,7 @@ func SameOrPeered(r store.Reader, vpc, other string) bool {
 	if vpc == other {
 		return true
 	}
-	for p := range store.Peerings.By(r, "vpc", vpc) {
+	for p := range store.PeeringsByVPC.All(r, vpc) {
 		if p.State == model.PeeringActive && p.Other(vpc).VPC == other {
 			return true
 		}

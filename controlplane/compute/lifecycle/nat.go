@@ -11,9 +11,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// Boxes is the table of a NAT gateway, an instance connect endpoint or a node of a load balancer or VPC endpoint: all are work
-// that one host does behind an interface of theirs, and live alike.
-func Boxes(id string) *store.Table[*model.NATGateway] {
+// NodeTable returns the table of a network node.
+func NodeTable(id string) *store.Table[*model.NetworkNode] {
 	if ids.Valid(ids.ConnectEndpoint, id) {
 		return store.ConnectEndpoints
 	}
@@ -29,13 +28,22 @@ func Boxes(id string) *store.Table[*model.NATGateway] {
 	return store.NATGateways
 }
 
-// BoxTables are all tables that Boxes returns.
-var BoxTables = []*store.Table[*model.NATGateway]{store.NATGateways, store.ConnectEndpoints, store.BalancerNodes, store.EndpointNodes, store.ClientVPNNodes}
+// The indexes of all tables of network nodes.
+var (
+	NodesByHost = []*store.Index[*model.NetworkNode]{
+		store.NATGatewaysByHost, store.ConnectEndpointsByHost, store.BalancerNodesByHost, store.EndpointNodesByHost,
+		store.ClientVPNNodesByHost,
+	}
+	nodesByInterface = []*store.Index[*model.NetworkNode]{
+		store.NATGatewaysByInterface, store.ConnectEndpointsByInterface, store.BalancerNodesByInterface,
+		store.EndpointNodesByInterface, store.ClientVPNNodesByInterface,
+	}
+)
 
-// BoxOf returns the row of BoxTables that has an interface, or nil.
-func BoxOf(r store.Reader, eni string) *model.NATGateway {
-	for _, t := range BoxTables {
-		for n := range t.By(r, "interface", eni) {
+// NodeOf returns the working network node that has an interface, or nil.
+func NodeOf(r store.Reader, eni string) *model.NetworkNode {
+	for _, index := range nodesByInterface {
+		for n := range index.All(r, eni) {
 			if natWorks(n) && n.Host != "" {
 				return n
 			}
@@ -44,13 +52,13 @@ func BoxOf(r store.Reader, eni string) *model.NATGateway {
 	return nil
 }
 
-// NATShown is how long a NAT gateway that was deleted, or that failed, is shown.
+// NATShown is how long a deleted or failed NAT gateway stays visible.
 const NATShown = time.Hour
 
-// natHost says which host is to do a NAT gateway's work: the one that does, as long as it
-// can; else the one of the zone that does least of this; empty if none can. A NAT gateway
-// takes no capacity.
-func natHost(r store.Reader, n *model.NATGateway, now time.Time) string {
+// natHost returns the host that should run a NAT gateway, or "" if no host can. It keeps the current host while that
+// host is usable, and otherwise chooses the zone's host with the fewest NAT gateways. A NAT gateway reserves no
+// capacity.
+func natHost(r store.Reader, n *model.NetworkNode, now time.Time) string {
 	if n.ClientVPN != "" {
 		return vpnHost(r, n)
 	}
@@ -74,12 +82,12 @@ func natHost(r store.Reader, n *model.NATGateway, now time.Time) string {
 		gateways int
 	}
 	var all []candidate
-	for h := range store.Hosts.By(r, "zone", store.Key(s.Region, s.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(s.Region, s.Zone)) {
 		if !can(h) {
 			continue
 		}
 		x := candidate{id: h.ID, cordoned: h.Cordoned}
-		for range store.NATGateways.By(r, "host", h.ID) {
+		for range store.NATGatewaysByHost.All(r, h.ID) {
 			x.gateways++
 		}
 		all = append(all, x)
@@ -98,14 +106,14 @@ func natHost(r store.Reader, n *model.NATGateway, now time.Time) string {
 	}).id
 }
 
-func natWorks(n *model.NATGateway) bool {
+func natWorks(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable
 }
 
-// NATDue returns when ReconcileNAT has something to do if nothing else happens; zero is never.
-// It may lie in the past.
+// NATDue returns the time at which ReconcileNAT next has work to do if the state does not change. The time may be in
+// the past. Zero means never.
 func NATDue(r store.Reader, id string, now time.Time) time.Time {
-	n := Boxes(id).Get(r, id)
+	n := NodeTable(id).Get(r, id)
 	switch {
 	case n == nil:
 		return time.Time{}
@@ -123,11 +131,10 @@ func NATDue(r store.Reader, id string, now time.Time) time.Time {
 	return n.Deleted.Add(NATShown)
 }
 
-// ReconcileNAT gives a NAT gateway a host, or another one if its own cannot do its work any
-// more, and forgets one that ended long ago. One whose host was removed while it ended has
-// ended.
+// ReconcileNAT assigns a host to a NAT gateway that has no host, or whose host can no longer run it. It completes the
+// deletion of a gateway whose host was removed, and deletes the row of a deleted or failed gateway after NATShown.
 func ReconcileNAT(tx *store.Tx, id string) error {
-	n := Boxes(id).Get(tx, id)
+	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil:
 		return nil
@@ -140,19 +147,19 @@ func ReconcileNAT(tx *store.Tx, id string) error {
 		if tx.Now().Before(n.Deleted.Add(NATShown)) {
 			return nil
 		}
-		return Boxes(id).Delete(tx, id)
+		return NodeTable(id).Delete(tx, id)
 	}
 	next := *n
 	if next.Host = natHost(tx, n, tx.Now()); next.Host == n.Host {
 		return nil
 	}
-	return Boxes(next.ID).Put(tx, &next)
+	return NodeTable(next.ID).Put(tx, &next)
 }
 
-// ReportNAT takes a host's word on a NAT gateway: it works, or is gone from there. Errors are
-// kinds of ErrStale, and those of the store.
+// ReportNAT applies a host's report that it runs a NAT gateway or, if gone is set, has removed the gateway. It returns
+// errors that wrap ErrStale, and store errors.
 func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
-	n := Boxes(id).Get(tx, id)
+	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil:
 		return fmt.Errorf("NAT gateway %s: %w", id, ErrStale)
@@ -163,15 +170,15 @@ func ReportNAT(tx *store.Tx, host, id string, gone bool) error {
 	case !gone && n.State == model.NATPending:
 		next := *n
 		next.State = model.NATAvailable
-		return Boxes(next.ID).Put(tx, &next)
+		return NodeTable(next.ID).Put(tx, &next)
 	}
 	return nil
 }
 
-// EndNAT begins the end of a NAT gateway: routes to it lead nowhere from now on. Its addresses
-// are its own until its host has done with it.
+// EndNAT starts the deletion of a NAT gateway. Routes to the gateway become blackholes immediately. The gateway keeps
+// its addresses until its host has removed it.
 func EndNAT(tx *store.Tx, id string) error {
-	n := Boxes(id).Get(tx, id)
+	n := NodeTable(id).Get(tx, id)
 	switch {
 	case n == nil || n.State == model.NATDeleted || n.State == model.NATDeleting:
 		return nil
@@ -180,16 +187,16 @@ func EndNAT(tx *store.Tx, id string) error {
 	}
 	next := *n
 	next.State = model.NATDeleting
-	return Boxes(next.ID).Put(tx, &next)
+	return NodeTable(next.ID).Put(tx, &next)
 }
 
-// natGone ends a NAT gateway: its interface goes, its Elastic IP is its owner's again. It is
-// shown as deleted for a while.
-func natGone(tx *store.Tx, n *model.NATGateway) error {
+// natGone completes the deletion of a NAT gateway. It deletes the interface and disassociates the Elastic IP. The
+// gateway stays visible as deleted for NATShown.
+func natGone(tx *store.Tx, n *model.NetworkNode) error {
 	if n.Endpoint != "" {
 		return removeEndpointNode(tx, n)
 	}
 	next := *n
 	next.State, next.Host, next.Deleted = model.NATDeleted, "", tx.Now()
-	return errorsOf(LooseElasticIPs(tx, n.Interface, nil), store.Interfaces.Delete(tx, n.Interface), Boxes(next.ID).Put(tx, &next))
+	return errorsOf(LooseElasticIPs(tx, n.Interface, nil), store.Interfaces.Delete(tx, n.Interface), NodeTable(next.ID).Put(tx, &next))
 }

@@ -7,16 +7,16 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// How long a request for a peering waits for its answer, and how long what ended is shown
-// (Amazon VPC peering guide, "VPC peering connection lifecycle").
+// How long a peering request waits for acceptance, and how long an ended peering connection stays visible (Amazon VPC
+// peering guide, "VPC peering connection lifecycle").
 const (
 	PeeringWaits      = 7 * 24 * time.Hour
 	PeeringShown      = 2 * time.Hour      // deleted or failed
 	PeeringShownLater = 2 * 24 * time.Hour // rejected or expired
 )
 
-// PeeringDue returns when ReconcilePeering has something to do if nothing else happens; zero is
-// never. It may lie in the past.
+// PeeringDue returns the time at which ReconcilePeering next has work to do if the state does not change. The time may
+// be in the past. Zero means never.
 func PeeringDue(r store.Reader, id string) time.Time {
 	p := store.Peerings.Get(r, id)
 	if p == nil {
@@ -33,7 +33,8 @@ func PeeringDue(r store.Reader, id string) time.Time {
 	return time.Time{}
 }
 
-// ReconcilePeering ends a request that nobody answered in time, and forgets what ended long ago.
+// ReconcilePeering expires a request that was not accepted in time, and deletes an ended peering connection when its
+// period of visibility is over.
 func ReconcilePeering(tx *store.Tx, id string) error {
 	due := PeeringDue(tx, id)
 	if due.IsZero() || tx.Now().Before(due) {

@@ -7,13 +7,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// WithPeripherals adds to the hardware of a guest that boots on a host the peripherals that the host can give it.
+// WithPeripherals returns a guest's hardware with the peripherals that its host can provide.
 func WithPeripherals(hardware model.Hardware, i *model.Instance, h *model.Host) model.Hardware {
 	if !slices.Contains(h.Features, model.FeaturePeripherals) {
 		return hardware
 	}
 	if hardware.Peripherals = i.Peripherals(); hardware.Peripherals.Compatible {
-		hardware.NetQueues = 1 // an e1000e has no more
+		hardware.NetQueues = 1 // an e1000e has only one queue
 	}
 	return hardware
 }
@@ -26,9 +26,9 @@ func BootedPeripherals(r store.Reader, i *model.Instance) (p model.Peripherals, 
 	return i.Saved.Hardware.Peripherals, i.HasSavedGuest()
 }
 
-// ImageAwaiting returns the image that CreateImage is making with a snapshot as its root, or nil.
+// ImageAwaiting returns the pending image that CreateImage is creating with a snapshot as its root device, or nil.
 func ImageAwaiting(r store.Reader, s *model.Snapshot) *model.Image {
-	for i := range store.Images.By(r, "account", s.Account) {
+	for i := range store.ImagesByAccount.All(r, s.Account) {
 		if i.State == ImagePending && i.SnapshotID == s.ID && i.OfInstance != "" {
 			return i
 		}
@@ -36,7 +36,8 @@ func ImageAwaiting(r store.Reader, s *model.Snapshot) *model.Image {
 	return nil
 }
 
-// keepVariables gives the image that waits for a snapshot the UEFI variables that the instance had at that moment.
+// keepVariables stores, in the image that waits for a snapshot, the UEFI variables that the instance had when the
+// snapshot was taken.
 func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 	if len(data) == 0 {
 		return nil
@@ -50,9 +51,10 @@ func keepVariables(tx *store.Tx, s *model.Snapshot, data []byte) error {
 	return store.Images.Put(tx, &next)
 }
 
-// describeISOs makes CDs of the ISO files among the disks of an imported image. An image whose first file is an ISO gets an
-// empty root volume, and the hardware for which installers have drivers. Beside a root disk, an ISO stays a disk unless it was
-// imported with the format ISO: the guest may have no driver for a CD drive, and cloud-init reads a seed ISO from a disk too.
+// describeISOs turns the ISO files among the disks of an imported image into CDs. An image whose first file is an ISO
+// gets an empty root volume, and hardware for which installers have drivers. If the image has a root disk, an ISO stays
+// a disk unless it was imported with the format ISO. The guest may have no driver for a CD drive, and cloud-init can
+// also read a seed ISO from a disk.
 func describeISOs(r store.Reader, i *model.Image) {
 	free := slices.DeleteFunc(slices.Clone(model.CDDevices), func(device string) bool {
 		return slices.ContainsFunc(i.Devices, func(d model.ImageDevice) bool { return d.Device == device })

@@ -12,13 +12,13 @@ import (
 
 // ServiceNode returns the load balancer node that a node of a PrivateLink endpoint leads to, or nil if there is none. It is
 // the node in the same zone, unless the load balancer has left that zone.
-func ServiceNode(r store.Reader, n *model.NATGateway) *model.NATGateway {
+func ServiceNode(r store.Reader, n *model.NetworkNode) *model.NetworkNode {
 	e, subnet := store.VPCEndpoints.Get(r, n.Endpoint), store.Subnets.Get(r, n.Subnet)
-	s := store.VPCEndpointServices.First(r, "balancer", n.ServiceBalancer)
+	s := store.VPCEndpointServicesByBalancer.First(r, n.ServiceBalancer)
 	if e == nil || subnet == nil || s == nil || s.ID != e.Service {
 		return nil
 	}
-	var best *model.NATGateway
+	var best *model.NetworkNode
 	for _, node := range Nodes(r, n.ServiceBalancer) {
 		if in := store.Subnets.Get(r, node.Subnet); best == nil || in != nil && in.Zone == subnet.Zone {
 			best = node
@@ -29,7 +29,7 @@ func ServiceNode(r store.Reader, n *model.NATGateway) *model.NATGateway {
 
 // serviceHost returns the host for a node of a PrivateLink endpoint. The link is a veth pair, so the node follows its
 // ServiceNode from host to host. A rejected endpoint does not run.
-func serviceHost(r store.Reader, n *model.NATGateway) string {
+func serviceHost(r store.Reader, n *model.NetworkNode) string {
 	if e := store.VPCEndpoints.Get(r, n.Endpoint); e == nil || e.Acceptance == model.AcceptanceRejected {
 		return ""
 	}
@@ -50,7 +50,7 @@ const firstLink, linkCount = 256, 32512
 //
 // Both follow from the node's random ID. A new node is therefore unlikely to get the address of a deleted node, for which
 // the load balancer may still have connections.
-func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *model.NATGateway) bool {
+func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *model.NetworkNode) bool {
 	inZone := slices.DeleteFunc(slices.Clone(s.Balancers), func(id string) bool {
 		b := store.LoadBalancers.Get(r, id)
 		return b == nil || !slices.ContainsFunc(b.Subnets, func(x model.BalancerSubnet) bool { return x.Zone == zone })
@@ -59,8 +59,8 @@ func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *
 		return false
 	}
 	taken := map[netip.Addr]bool{}
-	for e := range store.VPCEndpoints.By(r, "service", s.ID) {
-		for other := range store.EndpointNodes.By(r, "endpoint", e.ID) {
+	for e := range store.VPCEndpointsByService.All(r, s.ID) {
+		for other := range store.EndpointNodesByEndpoint.All(r, e.ID) {
 			taken[other.LinkAddress] = true
 		}
 	}
@@ -80,13 +80,13 @@ func LinkToService(r store.Reader, s *model.VPCEndpointService, zone string, n *
 // lacksNetworkFeatures reports whether a host is too old for a load balancer that keeps client addresses or belongs to an
 // endpoint service.
 func lacksNetworkFeatures(r store.Reader, h *model.Host, balancer string) bool {
-	if !slices.Contains(h.Features, model.FeaturePrivateLink) && store.VPCEndpointServices.Has(r, "balancer", balancer) {
+	if !slices.Contains(h.Features, model.FeaturePrivateLink) && store.VPCEndpointServicesByBalancer.Has(r, balancer) {
 		return true
 	}
 	if slices.Contains(h.Features, model.FeatureClientAddress) {
 		return false
 	}
-	for l := range store.Listeners.By(r, "balancer", balancer) {
+	for l := range store.ListenersByBalancer.All(r, balancer) {
 		for _, id := range model.GroupsOf(l.Actions) {
 			if g := store.TargetGroups.Get(r, id); g != nil && g.ClientAddress == model.ClientAddressKept {
 				return true

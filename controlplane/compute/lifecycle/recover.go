@@ -9,9 +9,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Recoverable reports whether an instance may be started on another host when the boot's
-// host is lost: its owner did not forbid it, and other hosts have the storage that its
-// volume is on.
+// Recoverable reports whether an instance may be started on another host if the boot's host is lost. This requires that
+// automatic recovery is not disabled, and that the host uses shared storage.
 func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	if i.AutoRecovery == "disabled" || b.Epoch != i.Epoch && !b.Incoming() {
 		return false
@@ -20,8 +19,8 @@ func Recoverable(r store.Reader, i *model.Instance, b *model.Boot) bool {
 	return h != nil && h.Storage != ""
 }
 
-// Lost reports whether an instance waits for Recover: its guest was ended by its host's
-// guardian, or must have been, as fenced says of the host.
+// Lost reports whether an instance is waiting for Recover. Either the host's guardian has ended the guest, or the
+// guardian must have ended it because fenced returns true for the host.
 func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool {
 	b := Boot(r, i)
 	if b == nil || i.Effective() != model.WantRunning {
@@ -30,19 +29,18 @@ func Lost(r store.Reader, i *model.Instance, fenced func(host string) bool) bool
 	if b.Phase >= model.PhaseEnded {
 		return b.Cause == model.EndFenced
 	}
-	// What is started again either was not sent to its host yet, or is marked there before it runs.
+	// A restarted boot either has not been sent to its host yet, or is marked as guarded there before it runs.
 	marked := b.Guarded || b.Restart.Why != "" && b.Phase < model.PhaseRunning
 	return marked && Recoverable(r, i, b) && fenced(b.Host)
 }
 
-// Recover gives an instance whose host lost touch its next boot, on a host that has its
-// storage. The instance keeps its addresses. The old host learns, when it is back, that
-// its boot is of an older epoch. Without room anywhere nothing is changed, and it is to be
-// called again. The caller knows that the guest has ended: see Lost.
+// Recover creates the next boot of an instance whose host lost contact, on another host with the same shared storage.
+// The instance keeps its addresses. When the old host returns, it learns that its boot has an old epoch. If no host has
+// capacity, Recover changes nothing and must be called again. The caller must know that the guest has ended: see Lost.
 func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host string) bool) error {
 	i := store.Instances.Get(tx, id)
 	if i == nil || !Lost(tx, i, fenced) {
-		return nil // it came back, or was settled otherwise
+		return nil // the host came back, or the instance has changed since
 	}
 	old := Boot(tx, i)
 	was := store.Hosts.Get(tx, old.Host)
@@ -90,11 +88,12 @@ func Recover(tx *store.Tx, id string, policy scheduler.Policy, fenced func(host 
 	return err
 }
 
-// shelter asks for room on a host that has the storage, and that the instance may be on.
+// shelter returns a scheduler request for an instance that is restricted to the hosts that share the storage of host
+// was.
 func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = []string{}
-	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if h.Storage != "" && h.Storage == was.Storage {
 			r.Hosts = append(r.Hosts, h.ID)
 		}
@@ -102,7 +101,7 @@ func shelter(tx *store.Tx, i *model.Instance, old *model.Boot, was *model.Host) 
 	return r
 }
 
-// requestOf asks for room for a boot like an instance's present one.
+// requestOf returns a scheduler request for a new boot with the same requirements as an instance's current boot.
 func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Request {
 	r := scheduler.Request{Account: i.Account, Zones: []string{i.Zone}, Arch: i.Arch, Accel: i.Placement.Accel, VCPUs: old.VCPUs, MemoryMiB: old.MemoryMiB, Min: 1, Max: 1, Firmware: i.Firmware, Features: i.Needs(), Disks: len(DataVolumes(tx, i))}
 	r.Processor = ProcessorToWake(tx, i)
@@ -122,7 +121,7 @@ func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Reque
 		r.Group = GroupOf(tx, g)
 		r.Group.Partition = old.Partition
 		at := slices.IndexFunc(r.Group.Members, func(m scheduler.Member) bool { return m.Host == old.Host })
-		if at >= 0 && old.Phase < model.PhaseEnded { // its own place is free
+		if at >= 0 && old.Phase < model.PhaseEnded { // do not count the boot that is being replaced
 			if r.Group.Members[at].Boots--; r.Group.Members[at].Boots == 0 {
 				r.Group.Members = slices.Delete(r.Group.Members, at, at+1)
 			}
@@ -131,7 +130,7 @@ func requestOf(tx *store.Tx, i *model.Instance, old *model.Boot) scheduler.Reque
 	return r
 }
 
-// releaseCapacity gives back what a boot holds of its host.
+// releaseCapacity releases the host capacity that a boot holds.
 func releaseCapacity(tx *store.Tx, _ *model.Instance, b *model.Boot) error {
-	return letGoOf(tx, b)
+	return releaseUsage(tx, b)
 }

@@ -9,11 +9,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// retention returns for how many days the rules of an account keep something with some tags. Rules that
-// name tags come before those of the whole region, and the longest time counts.
+// retention returns the number of days for which an account's Recycle Bin rules retain a resource with the given tags.
+// Tag-level rules take precedence over region-level rules. Among the rules of one level, the longest period applies.
 func retention(r store.Reader, of model.Owned, resourceType string, tags model.Tags) int {
 	named, general := 0, 0
-	for x := range store.RetentionRules.By(r, "owner", store.Key(of.Account, of.Region)) {
+	for x := range store.RetentionRulesByOwner.All(r, store.Key(of.Account, of.Region)) {
 		switch {
 		case x.ResourceType != resourceType:
 		case len(x.Of) == 0:
@@ -28,7 +28,7 @@ func retention(r store.Reader, of model.Owned, resourceType string, tags model.T
 	return general
 }
 
-// bin returns what a thing's Bin becomes when it is deleted.
+// bin returns the Bin of a resource that is deleted now. It is zero if no retention rule applies.
 func bin(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) model.Bin {
 	if days := retention(tx, of, resourceType, tags); days > 0 {
 		return model.Bin{Entered: tx.Now(), Leaves: tx.Now().AddDate(0, 0, days)}
@@ -36,7 +36,8 @@ func bin(tx *store.Tx, of model.Owned, resourceType string, tags model.Tags) mod
 	return model.Bin{}
 }
 
-// DiscardSnapshot deletes a snapshot for its user: into the recycle bin where a rule says so.
+// DiscardSnapshot deletes a snapshot at its user's request. The snapshot goes to the recycle bin if a retention rule
+// applies.
 func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	next := *s
 	if next.Bin = bin(tx, s.Owned, model.RetainSnapshots, s.Tags); s.State != model.SnapshotCompleted || !next.Bin.Holds() {
@@ -46,7 +47,8 @@ func DiscardSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return store.Snapshots.Put(tx, &next)
 }
 
-// discardVolume deletes a volume for its user, or with its instance: into the recycle bin where a rule says so.
+// discardVolume deletes a volume at its user's request, or together with its instance. The volume goes to the recycle
+// bin if a retention rule applies.
 func discardVolume(tx *store.Tx, v *model.Volume) error {
 	kept := bin(tx, v.Owned, model.RetainVolumes, v.Tags)
 	if !kept.Holds() || v.State != model.VolumeAvailable && v.State != model.VolumeInUse {
@@ -60,8 +62,8 @@ func discardVolume(tx *store.Tx, v *model.Volume) error {
 	return store.Volumes.Put(tx, &next)
 }
 
-// DeregisterImage takes an image from its users. The row stays: instances name it, and it says that the image's file may
-// still be some volume's base.
+// DeregisterImage makes an image unavailable to its users. The row is kept, because instances refer to it and because
+// it records that the image's file may still be the backing file of a volume.
 func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	next := *i
 	next.State, next.Deregistered = ImageDeregistered, tx.Now()
@@ -71,20 +73,20 @@ func DeregisterImage(tx *store.Tx, i *model.Image) error {
 	return errorsOf(store.Images.Put(tx, &next), endFastLaunches(tx, i))
 }
 
-// Binned yields the ids of what is in the recycle bin.
+// Binned yields the IDs of the snapshots, volumes and images in the recycle bin.
 func Binned(r store.Reader) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		for s := range store.Snapshots.By(r, "binned", store.InBin) {
+		for s := range store.SnapshotsByBinned.All(r, store.InBin) {
 			if !yield(s.ID) {
 				return
 			}
 		}
-		for v := range store.Volumes.By(r, "binned", store.InBin) {
+		for v := range store.VolumesByBinned.All(r, store.InBin) {
 			if !yield(v.ID) {
 				return
 			}
 		}
-		for i := range store.Images.By(r, "binned", store.InBin) {
+		for i := range store.ImagesByBinned.All(r, store.InBin) {
 			if !yield(i.ID) {
 				return
 			}
@@ -92,7 +94,7 @@ func Binned(r store.Reader) iter.Seq[string] {
 	}
 }
 
-// LeavesBin returns when something has been in the recycle bin for long enough; zero: it is not there.
+// LeavesBin returns the time at which a resource's retention period ends, or zero if it is not in the recycle bin.
 func LeavesBin(r store.Reader, id string) time.Time {
 	if s := store.Snapshots.Get(r, id); s != nil {
 		return s.Bin.Leaves
@@ -106,7 +108,7 @@ func LeavesBin(r store.Reader, id string) time.Time {
 	return time.Time{}
 }
 
-// EmptyBin deletes for good what has been in the recycle bin for long enough.
+// EmptyBin permanently deletes a resource in the recycle bin if its retention period has ended.
 func EmptyBin(tx *store.Tx, id string, now time.Time) error {
 	if leaves := LeavesBin(tx, id); leaves.IsZero() || now.Before(leaves) {
 		return nil

@@ -56,8 +56,8 @@ func MoveVolume(tx *store.Tx, v *model.Volume, to string) (string, error) {
 	return hosts[0], bringVolume(tx, v, hosts[0])
 }
 
-// destinationsFor returns the hosts that can take some volumes of one zone, those with the most free space first. If only is not
-// empty, it is the one candidate. The result is not empty unless there is an error.
+// destinationsFor returns the hosts that can receive the given volumes of one zone, sorted by free space in descending
+// order. If only is not empty, it is the only candidate. The result is not empty unless there is an error.
 func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits func(*model.Host) bool) ([]string, error) {
 	if len(volumes) == 0 {
 		return nil, apierr.New("IncorrectState", "it has no volumes")
@@ -72,7 +72,7 @@ func destinationsFor(r store.Reader, volumes []*model.Volume, only string, suits
 	}
 
 	var hosts []*model.Host
-	for h := range store.Hosts.By(r, "zone", store.Key(volumes[0].Region, volumes[0].Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(volumes[0].Region, volumes[0].Zone)) {
 		ready := h.Up && !h.Cordoned && h.Unready == "" && (only == "" || h.ID == only)
 		if ready && suits(h) && !slices.ContainsFunc(volumes, func(v *model.Volume) bool { return !CanBring(r, v, h.ID) }) {
 			hosts = append(hosts, h)

@@ -12,55 +12,51 @@ import (
 )
 
 var (
-	// ErrStale says that a report is of something that is no longer so. It changed
-	// nothing; the errors below are its kinds.
+	// ErrStale means that a report refers to outdated state, and changed nothing. The errors below wrap it.
 	ErrStale = errors.New("stale report")
-	// ErrUnknownBoot says that there is no such boot: whatever the host has of it is an
+	// ErrUnknownBoot means that the reported boot does not exist. Anything that the host has for that boot is an
 	// orphan.
 	ErrUnknownBoot = fmt.Errorf("%w: unknown boot", ErrStale)
-	// ErrOldEpoch says that the boot is not the instance's present one.
+	// ErrOldEpoch means that the reported boot is not the instance's current boot.
 	ErrOldEpoch = fmt.Errorf("%w: old epoch", ErrStale)
-	// ErrWrongHost says that a host reported what belongs to another.
+	// ErrWrongHost means that a host reported on a resource that belongs to another host.
 	ErrWrongHost = fmt.Errorf("%w: wrong host", ErrStale)
 )
 
-// BootReport is what a host says of a boot. It is absolute: saying it again changes
-// nothing.
+// BootReport is a host's report about a boot. It is a complete status and not a delta, so repeating it changes nothing.
 type BootReport struct {
 	Instance string
 	Epoch    int64
 	Phase    model.Phase
 	Cause    model.EndCause // why it ended, from PhaseEnded on
 	Reason   model.Reason   // what went wrong, if anything
-	Impaired string         // what the running guest lacks
-	Guarded  bool           // the host's guardian ends it when the host's lease has run out
-	Ready    bool           // for the guest that is to move here
-	Machine  string         // the guest's machine type, if that is known
-	Stays    int64          // the epoch that the guest was to move as, and never will
-	Why      string         // it stays
+	Impaired string         // why the running guest is impaired, if it is
+	Guarded  bool           // the host's guardian ends the guest when the host's lease expires
+	Ready    bool           // the destination of a migration is ready to receive the guest
+	Machine  string         // the guest's machine type, if known
+	Stays    int64          // the destination epoch of a migration that the source host has abandoned
+	Why      string         // why that migration was abandoned
 	Steps    []model.BootEvent
-	// DiskDeleted says of a boot that ended as it was asked to that its root volume was deleted
-	// here, too.
+	// DiskDeleted means that the boot ended on request, and that the host has also deleted its root volume.
 	DiskDeleted bool
-	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero is not known.
+	// Ran is how long the guest of an ended boot ran, by the host's monotonic clock. Zero means unknown.
 	Ran time.Duration
 
-	Attachments  []AttachmentReport // of a guest that runs
-	PasswordData string             // that a Windows guest printed
+	Attachments  []AttachmentReport // the attachments of a running guest
+	PasswordData string             // the encrypted password that a Windows guest printed
 }
 
-// Bounds of what a host may write into a boot: it is not trusted to be sane.
+// Limits on the data that a host may write into a boot, because a faulty host may send anything.
 const (
 	maxSteps  = 64
 	maxDetail = 1024
-	// maxClockError is by how much a guest can have run longer than its boot has existed.
+	// maxClockError is the most by which a guest's reported run time may exceed the age of its boot.
 	maxClockError = 24 * time.Hour
 )
 
-// ReportBoot takes a host's report of a boot. A phase behind the known one is passed
-// over, its steps are not. When the guest is gone, the host's capacity is free and
-// what follows for the instance is done in the same transaction. Errors are
-// ErrUnknownBoot, ErrOldEpoch and ErrWrongHost, and those of the store.
+// ReportBoot applies a host's report about a boot. A phase earlier than the stored phase is ignored, but the report's
+// steps are still recorded. When the guest has ended, the host's capacity is released and the instance is settled in
+// the same transaction. It returns ErrUnknownBoot, ErrOldEpoch, ErrWrongHost or a store error.
 func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 	if err := reportBoot(tx, host, st); err != nil {
 		return err
@@ -68,12 +64,13 @@ func ReportBoot(tx *store.Tx, host string, st BootReport) error {
 	return errorsOf(releaseFailedMoves(tx, host, st), freeDevices(tx, host, st)) // afterwards, because a restart keeps the devices
 }
 
-// releaseFailedMoves releases the earlier migrations to a host that has released a later boot. It never reports on them again.
+// releaseFailedMoves releases the destination boots of earlier migrations to a host that has released a later boot. The
+// host never reports on those boots again.
 func releaseFailedMoves(tx *store.Tx, host string, st BootReport) error {
 	if st.Phase != model.PhaseReleased {
 		return nil
 	}
-	for _, b := range slices.Collect(store.Boots.By(tx, "instance", st.Instance)) {
+	for _, b := range slices.Collect(store.BootsByInstance.All(tx, st.Instance)) {
 		if b.Host != host || b.Epoch >= st.Epoch || !b.Migrating() || b.Phase != model.PhaseEnded {
 			continue
 		}
@@ -130,7 +127,8 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 		next.Cause = causeUnsaid(i, b)
 	}
 	if ended && next.Cause == model.EndFailed && b.Phase >= model.PhaseRunning {
-		// The host has lost its record, and takes the boot for a new one. A failed launch would be terminated.
+		// The host has lost its record, and treats the boot as new. Count this as a crash, because a failed launch
+		// would terminate the instance.
 		next.Cause = model.EndCrashed
 	}
 	if ended && next.Cause == model.EndAsked && i.Effective() == model.WantRunning && ReplacingRoot(tx, i.ID) == nil {
@@ -159,8 +157,8 @@ func reportBoot(tx *store.Tx, host string, st BootReport) error {
 	return err
 }
 
-// endPresent writes the end of an instance's present boot, and gives back what it held, or has
-// the next boot take it over. before is the boot as it was until then.
+// endPresent records the end of an instance's current boot. It releases the boot's resources, or passes them to the
+// next boot. before is the boot as it was before the report.
 func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	hasMoved, gone := b.Cause == model.EndMoved, false
 	if hasMoved {
@@ -181,16 +179,16 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 		return err
 	}
 	if h := store.Hosts.Get(tx, b.Host); h != nil && h.Storage != "" {
-		gone = false // the disk is where all hosts reach it
+		gone = false // the disk is on shared storage
 	}
-	if restarts && !gone { // what moved to nobody has perhaps no disk
+	if restarts && !gone { // a guest that was lost in a migration may have no disk
 		if err := errorsOf(guestGone(tx, i.ID, true), dropComing(tx, b, "the guest exited: "+string(b.Cause)), rootBetween(tx, i.ID)); err != nil {
 			return err
 		}
 		return restart(tx, i.ID, b, next)
 	}
 	if hasMoved || b.Cause == model.EndFenced || b.Elsewhere {
-		if err := letGoOf(tx, b); err != nil { // the address stays for the next boot
+		if err := releaseUsage(tx, b); err != nil { // the address stays for the next boot
 			return err
 		}
 	} else if err := release(tx, i, b); err != nil {
@@ -209,8 +207,8 @@ func endPresent(tx *store.Tx, i *model.Instance, before, b *model.Boot) error {
 	return dropComing(tx, b, "the guest exited: "+string(b.Cause))
 }
 
-// endedBefore notes that an instance was stopped or terminated by a call that the state does not
-// know: it is a backup's, from before that call.
+// endedBefore records that an instance was stopped or terminated by a request that the state does not contain, because
+// the state was restored from a backup that is older than the request.
 func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Instance, error) {
 	next := *i
 	next.Outcome = outcome(tx, i, model.WantStopped, model.ReasonFor("Client.UserInitiatedShutdown",
@@ -222,8 +220,8 @@ func endedBefore(tx *store.Tx, i *model.Instance, diskDeleted bool) (*model.Inst
 	return &next, store.Instances.Put(tx, &next)
 }
 
-// causeUnsaid is why a boot ended when its host lost track and cannot say. If nobody
-// asked for it, it was no good end.
+// causeUnsaid infers why a boot ended when its host reports no cause. An end that nobody requested counts as a failure
+// or a crash.
 func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
 	switch {
 	case i.Effective() != model.WantRunning:
@@ -234,8 +232,8 @@ func causeUnsaid(i *model.Instance, before *model.Boot) model.EndCause {
 	return model.EndCrashed
 }
 
-// endOld writes the end of a boot that is not its instance's present one: the host is
-// done with it. It means nothing for the instance.
+// endOld records that a host has ended or released a boot that is not its instance's current boot. The instance is
+// unaffected.
 func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 	if st.Phase <= b.Phase || st.Phase > model.PhaseReleased {
 		return nil
@@ -244,14 +242,14 @@ func endOld(tx *store.Tx, b *model.Boot, st BootReport) error {
 	next.Phase, next.LastChange = st.Phase, tx.Now()
 	next.RunTime = runTimeAfter(b, st, tx.Now())
 	if b.Phase < model.PhaseEnded {
-		if err := letGoOf(tx, b); err != nil {
+		if err := releaseUsage(tx, b); err != nil {
 			return err
 		}
 	}
 	return store.Boots.Put(tx, &next)
 }
 
-// merge returns a boot with what a report adds to it.
+// merge returns a boot updated from a report, and whether the report changed it.
 func merge(b model.Boot, st BootReport, now time.Time) (model.Boot, bool) {
 	changed := false
 	if st.Phase > b.Phase && st.Phase <= model.PhaseReleased {
@@ -308,13 +306,13 @@ func clip(s string) string {
 	return s
 }
 
-// release gives back what a boot holds once its guest is gone: the host's capacity
-// and the address that was lent for this boot.
+// release frees the resources of a boot whose guest has ended: the host's capacity and the auto-assigned public
+// addresses.
 func release(tx *store.Tx, i *model.Instance, b *model.Boot) error {
 	return errorsOf(releaseCapacity(tx, i, b), releaseAddresses(tx, i))
 }
 
-// back takes away what sayLate told, now that the guest runs.
+// back removes the state transition reason that the verdict sayLate recorded, now that the guest runs.
 func back(tx *store.Tx, id string, b *model.Boot) error {
 	i := store.Instances.Get(tx, id)
 	if i.Transition != late(b) {

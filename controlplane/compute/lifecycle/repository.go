@@ -6,14 +6,16 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// leftBehind begins the Damage of a snapshot whose repository could not be read when the hosts moved to another one.
+// leftBehind is the prefix of the Damage of a snapshot whose repository could not be read when the hosts moved to
+// another repository.
 const leftBehind = "its repository is out of reach: "
 
-// RepositoryMoved records that a host now uses the repository to, and that the content of the repositories in copied
-// is there too. Left says, by repository, why its content could not be copied. Repeating it changes nothing.
+// RepositoryMoved records that a host now uses the repository to, and that the repositories in copied were copied into
+// it. left maps each repository that could not be copied to the reason. Repeating the call changes nothing.
 func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[string]string) error {
 	h := store.Hosts.Get(tx, host)
 	if h == nil {
@@ -21,7 +23,7 @@ func RepositoryMoved(tx *store.Tx, host, to string, copied []string, left map[st
 	}
 	if h.Repository != to {
 		next := *h
-		if next.Repository = to; tx.Knows(13) {
+		if next.Repository = to; tx.Knows(schema.Copies) {
 			next.LastRepository = to
 		}
 		if err := store.Hosts.Put(tx, &next); err != nil {

@@ -7,32 +7,32 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// A boot that its host could not begin is no fault of its instance: the disk is full, the
-// image does not come, libvirt fails. The instance stays pending, with its id and its
-// addresses, and PlaceAnew gives it its next boot on another host. That is safe because
-// the host has said that the guest never ran and never will.
+// If a host cannot start a boot, the instance is not at fault: the disk is full, the image cannot be fetched, or
+// libvirt fails. The instance stays pending and keeps its ID and addresses, and PlaceAnew creates its next boot on
+// another host. This is safe because the host has reported that the guest never ran and never will.
 
-// maxHosts is how many hosts a boot is tried on. What fails on so many is hardly their
-// fault.
+// maxHosts is the number of hosts on which a boot is attempted. If it fails on that many, the hosts are probably not
+// the cause.
 const maxHosts = 3
 
-// backSoon is how long a boot without room waits for hosts that have just lost touch, as
-// they all do for a moment when the leader changes.
+// backSoon is how long a boot that finds no capacity waits for hosts that have just disconnected. All hosts disconnect
+// briefly when the leader changes.
 const backSoon = time.Minute
 
-// goesElsewhere reports whether a boot that ended is to be placed on another host.
+// goesElsewhere reports whether an ended boot should be retried on another host.
 func goesElsewhere(tx *store.Tx, i *model.Instance, b *model.Boot) bool {
-	if !tx.Knows(2) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxHosts {
+	if !tx.Knows(schema.BootRetries) || b.Cause != model.EndFailed || i.Effective() != model.WantRunning || len(b.Attempts)+1 >= maxHosts {
 		return false
 	}
 	if i.Placement.Tenancy == "host" { // its account has chosen the host
 		return false
 	}
 	on := hostsWithVolume(tx, i, b)
-	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if h.ID != b.Host && !tried(b.Attempts, h.ID) && (on == nil || slices.Contains(on, h.ID)) {
 			return true
 		}
@@ -44,8 +44,7 @@ func tried(all []model.Attempt, host string) bool {
 	return slices.ContainsFunc(all, func(a model.Attempt) bool { return a.Host == host })
 }
 
-// hostsWithVolume are those that have the root volume of a boot that ended, or could make
-// it; nil is all.
+// hostsWithVolume returns the hosts that can access or create the root volume of an ended boot. Nil means all hosts.
 func hostsWithVolume(r store.Reader, i *model.Instance, b *model.Boot) []string {
 	h := store.Hosts.Get(r, b.Host)
 	shared := h != nil && h.Storage != ""
@@ -56,15 +55,15 @@ func hostsWithVolume(r store.Reader, i *model.Instance, b *model.Boot) []string 
 	return WithVolume(r, i, b.Host)
 }
 
-// WithVolume returns the hosts on which an instance can start whose root volume is on a
-// host: that one, and those that share its storage.
+// WithVolume returns the hosts on which an instance can start if its root volume is on the given host: that host, and
+// the hosts that share its storage.
 func WithVolume(r store.Reader, i *model.Instance, host string) []string {
 	out := []string{host}
 	was := store.Hosts.Get(r, host)
 	if was == nil || was.Storage == "" {
 		return out
 	}
-	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
 		if h.ID != host && h.Storage == was.Storage {
 			out = append(out, h.ID)
 		}
@@ -72,8 +71,8 @@ func WithVolume(r store.Reader, i *model.Instance, host string) []string {
 	return out
 }
 
-// PlaceAnew gives an instance whose host could not begin its boot the next one, elsewhere.
-// Without room anywhere the boot has failed for good. It changes nothing for others.
+// PlaceAnew creates the next boot of an instance on another host, after its host could not start the guest. If no host
+// has capacity, the boot fails permanently. PlaceAnew does nothing for an instance in any other state.
 func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	i := store.Instances.Get(tx, id)
 	if i == nil || i.Effective() != model.WantRunning {
@@ -116,7 +115,7 @@ func PlaceAnew(tx *store.Tx, id string, policy scheduler.Policy) error {
 	return store.Boots.Put(tx, &b)
 }
 
-// placeAgain asks for room on a host that has not failed the instance yet.
+// placeAgain returns a scheduler request that avoids the hosts on which the instance has already failed to start.
 func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []model.Attempt) scheduler.Request {
 	r := requestOf(tx, i, old)
 	r.Hosts = hostsWithVolume(tx, i, old)
@@ -137,17 +136,17 @@ func placeAgain(tx *store.Tx, i *model.Instance, old *model.Boot, attempts []mod
 	return r
 }
 
-// diskMiB is by how much the volumes of an instance can grow on a new host.
+// diskMiB returns the total size of an instance's volumes, which is the most space that they can use on a new host.
 func diskMiB(r store.Reader, instance string) (mib int) {
-	for v := range store.Volumes.By(r, "instance", instance) {
+	for v := range store.VolumesByInstance.All(r, instance) {
 		mib += v.SizeGiB << 10
 	}
 	return mib
 }
 
-// moveVolumes notes that an instance's volumes are on another host from now on.
+// moveVolumes records that an instance's volumes are now on the given host.
 func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
-	for v := range store.Volumes.By(tx, "instance", i.ID) {
+	for v := range store.VolumesByInstance.All(tx, i.ID) {
 		next := *v
 		next.Host = host
 		if err := store.Volumes.Put(tx, &next); err != nil {
@@ -157,10 +156,10 @@ func moveVolumes(tx *store.Tx, i *model.Instance, host string) error {
 	return nil
 }
 
-// backWithin reports whether a host of the instance's zone was up so short a time ago that
-// it may well be back.
+// backWithin reports whether an uncordoned host of the instance's zone went down less than d ago, and so may return
+// soon.
 func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
-	for h := range store.Hosts.By(tx, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(tx, store.Key(i.Region, i.Zone)) {
 		if !h.Up && !h.Cordoned && tx.Now().Sub(h.UpChanged) < d {
 			return true
 		}
@@ -168,9 +167,9 @@ func backWithin(tx *store.Tx, i *model.Instance, d time.Duration) bool {
 	return false
 }
 
-// nowhere ends a boot for which there is no other host. Why there is none tells what others
-// have on the hosts: it goes to the boot's timeline, which operators see, and not into the
-// reason, which the instance's account sees.
+// nowhere fails a boot for which no other host is available. The scheduler's explanation reveals other accounts' use of
+// the hosts. It therefore goes into the boot's timeline, which operators see, and not into the state reason, which the
+// instance's account sees.
 func nowhere(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error {
 	if err := note(tx, old.ID, "no host", why); err != nil {
 		return err
@@ -186,7 +185,7 @@ func nowhere(tx *store.Tx, i *model.Instance, old *model.Boot, why string) error
 	return releaseAddresses(tx, i)
 }
 
-// releaseAddresses takes back the addresses that were lent for a boot.
+// releaseAddresses releases the auto-assigned public addresses of an instance's interfaces.
 func releaseAddresses(tx *store.Tx, i *model.Instance) error {
 	for _, id := range i.Interfaces {
 		if err := ReleasePublicAddress(tx, id); err != nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// AddSlots lets a capacity reservation keep room on hosts, one slot for each time that a
-// host is named. The caller has placed them with View in this transaction.
+// AddSlots adds slots to a capacity reservation, one for each occurrence of a host in on. The caller must have placed
+// the slots with View in this transaction.
 func AddSlots(tx *store.Tx, id string, on ...string) error {
 	if len(on) == 0 {
 		return nil
@@ -28,8 +28,8 @@ func AddSlots(tx *store.Tx, id string, on ...string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// DropSlots lets go of free slots of a capacity reservation, n at most: first of those
-// on hosts that take no boots, so that what is left can be used. It returns how many.
+// DropSlots releases up to n free slots of a capacity reservation, and returns the number released. Slots on hosts that
+// accept no boots are released first, so that the remaining slots are usable.
 func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 	row := *store.CapacityReservations.Get(tx, id)
 	row.Slots = row.CloneSlots()
@@ -46,14 +46,14 @@ func DropSlots(tx *store.Tx, id string, n int) (dropped int, err error) {
 	return dropped, store.CapacityReservations.Put(tx, &row)
 }
 
-// slotHosts are the hosts with slots of a reservation, those that take no boots first.
+// slotHosts returns the hosts that have slots of a reservation. Hosts that accept no boots come first.
 func slotHosts(r store.Reader, row *model.CapacityReservation) []string {
 	hosts := slices.Sorted(maps.Keys(row.Slots))
 	slices.SortStableFunc(hosts, func(a, b string) int { return rank(r, a) - rank(r, b) })
 	return hosts
 }
 
-// rank is 0 for hosts that take no boots.
+// rank returns 1 for a host that accepts boots, and otherwise 0.
 func rank(r store.Reader, host string) int {
 	if h := store.Hosts.Get(r, host); h == nil || !h.Up || h.Cordoned || h.Draining {
 		return 0
@@ -61,7 +61,7 @@ func rank(r store.Reader, host string) int {
 	return 1
 }
 
-// reserve counts n slots of a reservation on a host.
+// reserve adds n slots of a reservation to a host's usage.
 func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) error {
 	u := usage(tx, host)
 	u.Reserved += n
@@ -77,8 +77,8 @@ func reserve(tx *store.Tx, r *model.CapacityReservation, host string, n int) err
 	return change(tx, u)
 }
 
-// takeSlot uses a slot of a reservation on a host; without one there, one elsewhere:
-// the boot has room of its own, and the reservation has one instance less to wait for.
+// takeSlot consumes a slot of a reservation on a host. If that host has no slot, it consumes a slot on another host,
+// because the boot already has its own capacity and the reservation needs capacity for one instance fewer.
 func takeSlot(tx *store.Tx, id, host string) error {
 	old := store.CapacityReservations.Get(tx, id)
 	if old == nil || old.State != model.ReservationActive || old.Available() == 0 {
@@ -99,7 +99,7 @@ func takeSlot(tx *store.Tx, id, host string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// giveSlot makes the room of a boot that has ended a slot of its reservation again.
+// giveSlot returns the capacity of an ended boot to its reservation as a free slot.
 func giveSlot(tx *store.Tx, id, host string) error {
 	old := store.CapacityReservations.Get(tx, id)
 	if old == nil {
@@ -117,8 +117,8 @@ func giveSlot(tx *store.Tx, id, host string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// EndReservation ends a capacity reservation and lets go of its free slots. Instances
-// that run in it go on, outside.
+// EndReservation ends a capacity reservation and releases its free slots. Its instances continue to run outside the
+// reservation.
 func EndReservation(tx *store.Tx, id, state string) error {
 	if _, err := DropSlots(tx, id, store.CapacityReservations.Get(tx, id).Available()); err != nil {
 		return err
@@ -128,9 +128,8 @@ func EndReservation(tx *store.Tx, id, state string) error {
 	return store.CapacityReservations.Put(tx, &row)
 }
 
-// ReservationDue returns when ReconcileReservation has something to do if nothing else
-// happens; zero is never. It may lie in the past. Room that is missing is looked for
-// whenever somebody asks.
+// ReservationDue returns the time at which ReconcileReservation next has work to do if the state does not change. The
+// time may be in the past. Zero means never. A reservation that lacks slots is always due.
 func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
 	row := store.CapacityReservations.Get(r, id)
 	switch {
@@ -144,10 +143,10 @@ func ReservationDue(r store.Reader, id string, now time.Time) time.Time {
 	return row.End
 }
 
-// ReservationShown is how long a capacity reservation that has ended is shown.
+// ReservationShown is how long an ended capacity reservation stays visible.
 const ReservationShown = time.Hour
 
-// wanting is how many slots of a reservation are missing, or on hosts that take no boots.
+// wanting returns how many slots of a reservation are missing or are on hosts that accept no boots.
 func wanting(r store.Reader, row *model.CapacityReservation) int {
 	n := row.Total - row.Used
 	for host, slots := range row.Slots {
@@ -158,8 +157,8 @@ func wanting(r store.Reader, row *model.CapacityReservation) int {
 	return n
 }
 
-// ReconcileReservation ends a capacity reservation whose time has come, forgets one that
-// ended long ago, and looks for room for slots that were lost with their hosts.
+// ReconcileReservation expires a capacity reservation at its end time, and deletes an ended reservation after
+// ReservationShown. It also looks for capacity to replace slots that were lost with their hosts.
 func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) error {
 	row := store.CapacityReservations.Get(tx, id)
 	switch {
@@ -186,7 +185,7 @@ func ReconcileReservation(tx *store.Tx, policy scheduler.Policy, id string) erro
 	return AddSlots(tx, id, HostsOf(place)...)
 }
 
-// SlotRequest asks for room for slots of a capacity reservation.
+// SlotRequest returns a scheduler request for slots of a capacity reservation.
 func SlotRequest(row *model.CapacityReservation, least, most int) scheduler.Request {
 	r := scheduler.Request{Account: row.Account, Zones: []string{row.Zone}, Arch: row.Arch, Accel: row.Accel, VCPUs: row.VCPUs, MemoryMiB: row.MemoryMiB, Min: least, Max: most}
 	if row.Tenancy == "dedicated" {
@@ -195,7 +194,7 @@ func SlotRequest(row *model.CapacityReservation, least, most int) scheduler.Requ
 	return r
 }
 
-// HostsOf returns the hosts of a placement, one for each spot.
+// HostsOf returns the host of each assignment in a placement.
 func HostsOf(p scheduler.Placement) []string {
 	out := make([]string, 0, len(p.Assignments))
 	for _, s := range p.Assignments {

@@ -8,36 +8,34 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// What ran runs again. A guest that ended though its instance is to run is given the
-// instance's next boot at once, in the transaction that writes the end: so it keeps its host,
-// the room there and its addresses. The boot is sent to the host when its turn comes. See
-// DESIGN.md.
+// If a guest ends although its instance should be running, the instance is restarted. The transaction that records the
+// end also creates the next boot, so the instance keeps its host, its capacity and its addresses. The new boot waits in
+// a queue before it is sent to the host. See DESIGN.md.
 
 const (
-	// steady is how long a guest must have run for a crash to count as the first.
+	// steady is how long a guest must run before its count of consecutive crashes is reset.
 	steady = 10 * time.Minute
-	// crashesInRow is how often a guest that is not steady is started again.
+	// crashesInRow is the maximum number of restarts after consecutive crashes.
 	crashesInRow = 10
 	// startsWithoutFile is how often a start is tried while a local disk lacks a volume's file, in case the disk is mounted late.
 	startsWithoutFile = 3
-	// firstPause is between the first crash and the next start; it doubles up to longestPause.
+	// firstPause is the delay between the first crash and the restart. It doubles with each crash, up to longestPause.
 	firstPause   = 5 * time.Second
 	longestPause = 10 * time.Minute
-	// gathering is how long a host that was restarted may take to tell of all its guests,
-	// so that those that go first are known.
+	// gathering is how long a rebooted host has to report all its guests, so that the guests with priority are known.
 	gathering = 2 * time.Second
-	// bootingFor is how long a boot counts as a load that does not get further, or whose guest
-	// does not ask for an address.
+	// bootingFor is how long a boot counts as starting if it makes no progress, or if its guest sends no DHCP request.
 	bootingFor = time.Minute
-	// bootedStep is the moment of a boot's timeline after which it is no great load any more.
+	// bootedStep is the timeline step after which a boot no longer counts as starting.
 	bootedStep = "dhcp-answered"
 )
 
-// again says how an instance goes on after its present boot ended as b, or that it does not.
-// before is that boot as it was until then.
+// again decides whether and how an instance is restarted after its current boot has ended as b. before is that boot as
+// it was before it ended.
 func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.Restart, ok bool) {
 	now := tx.Now()
 	switch {
@@ -65,15 +63,15 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 		return next, false
 	}
 	next.After = now.Add(min(firstPause<<(next.Count-1), longestPause))
-	return next, next.Count <= crashesInRow && tx.Knows(2) // who cannot count does not begin
+	return next, next.Count <= crashesInRow && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
 }
 
 func lacksFile(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Missing })
 }
 
-// restart begins an instance's next boot where the last one ended. It takes over what that one
-// held: there is room for it whatever became of the host meanwhile.
+// restart creates an instance's next boot on the host where the previous boot ended. The new boot takes over the
+// previous boot's resources, so it has capacity even if the host has changed in the meantime.
 func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	next := *store.Instances.Get(tx, id)
 	next.Epoch = next.NextEpoch()
@@ -85,7 +83,8 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	b.Dedicated, b.Group, b.Restart = old.Dedicated, old.Group, r
 	b.Pinning = pinAgain(tx, &next, old)
 	if old.Cause == model.EndFailed || lacksFile(tx, id) {
-		// The instance is listed as running while it waits for the next attempt, so its status check must say why it does not.
+		// The instance is listed as running while it waits for the next attempt, so its status check must say why the
+		// guest is not running.
 		b.Impaired, b.ImpairedSince = old.Reason.Message, tx.Now()
 	}
 	if r.Count > 1 {
@@ -100,7 +99,7 @@ func restart(tx *store.Tx, id string, old *model.Boot, r model.Restart) error {
 	return forgetBoots(tx, &next)
 }
 
-// turn says when a boot that waits may begin; zero: when others have.
+// turn returns the time at which a queued boot may start. Zero means that it must wait for other boots or for its host.
 func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.Time {
 	if b.AwaitsRoom && roomHeld(r, b) {
 		return time.Time{}
@@ -113,7 +112,7 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 		return time.Time{}
 	}
 	mine, ahead := place(r, i), 0
-	for o := range store.Boots.By(r, "host", b.Host) {
+	for o := range store.BootsByHost.All(r, b.Host) {
 		other := store.Instances.Get(r, o.Instance)
 		if o.ID == b.ID || other == nil || o.Phase >= model.PhaseEnded || other.Epoch != o.Epoch {
 			continue
@@ -124,7 +123,7 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 		}
 		theirs := place(r, other)
 		if theirs.routes && !mine.routes {
-			return time.Time{} // others need it to reach anything
+			return time.Time{} // routers go first, because other guests depend on them
 		}
 		if !waits || theirs.before(mine) {
 			ahead++
@@ -136,13 +135,13 @@ func turn(r store.Reader, i *model.Instance, b *model.Boot, now time.Time) time.
 	return now
 }
 
-// paused reports whether a boot is not to begin yet. One that was made in the future was made
-// by a server whose clock was ahead: nobody waits for that.
+// paused reports whether a boot's restart delay is still in effect. A boot with a creation time in the future was
+// created by a server whose clock was ahead, so its delay is ignored.
 func paused(b *model.Boot, now time.Time) bool {
 	return now.Before(b.Restart.After) && !now.Before(b.Created)
 }
 
-// boots reports whether a boot is a load for its host now, as its guest starts.
+// boots reports whether a boot's guest is starting, and so counts toward its host's limit on concurrent starts.
 func boots(b *model.Boot, now time.Time) bool {
 	if b.Waits() || b.Incoming() || b.Phase > model.PhaseRunning {
 		return false
@@ -151,7 +150,7 @@ func boots(b *model.Boot, now time.Time) bool {
 	return since >= 0 && since < bootingFor && !slices.ContainsFunc(b.Steps, func(s model.BootEvent) bool { return s.Name == bootedStep })
 }
 
-// queued is an instance's place among those that are started again on a host.
+// queued is an instance's position in a host's restart queue.
 type queued struct {
 	routes   bool
 	launched time.Time
@@ -167,8 +166,8 @@ func (q queued) before(o queued) bool {
 	return cmp.Or(q.launched.Compare(o.launched), cmp.Compare(q.id, o.id)) < 0
 }
 
-// routes reports whether others may reach something through an instance: a router or a NAT
-// instance has an interface whose packets are not checked for its own addresses.
+// routes reports whether an instance may be a router or a NAT instance, that is, whether it has an interface whose
+// source/destination check is disabled.
 func routes(r store.Reader, i *model.Instance) bool {
 	return slices.ContainsFunc(i.Interfaces, func(id string) bool {
 		eni := store.Interfaces.Get(r, id)
@@ -176,7 +175,7 @@ func routes(r store.Reader, i *model.Instance) bool {
 	})
 }
 
-// begun lets a boot that waited be sent to its host.
+// begun takes a boot out of the restart queue, so that it is sent to its host.
 func begun(tx *store.Tx, b *model.Boot) error {
 	next := *b
 	next.Restart.Begun, next.LastChange = tx.Now(), tx.Now()
@@ -184,7 +183,7 @@ func begun(tx *store.Tx, b *model.Boot) error {
 	return store.Boots.Put(tx, &next)
 }
 
-// late is what users read about an instance that is not back.
+// late returns the state transition reason for an instance whose restart is overdue.
 func late(b *model.Boot) string {
 	return fmt.Sprintf("Server.InternalError: host %s has not restarted the instance yet; it will do so as soon as possible", b.Host)
 }

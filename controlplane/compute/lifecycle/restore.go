@@ -12,14 +12,15 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// A restore of the whole cloud changes the saved state before any server runs on it: every boot ends, every volume gets
-// the snapshot that it comes back from, and every host is removed. The leader then places instances and volumes on new
-// hosts as these appear. No step terminates an instance.
+// A restore of the whole cloud edits the saved state before any server runs on it. It ends every boot, selects the
+// snapshot from which each volume is restored, and removes every host. The leader then places instances and volumes on
+// new hosts as the hosts join. No step terminates an instance.
 
-// awaitsHost is the StateTransitionReason of an instance that AwaitsHost.
+// awaitsHost is the StateTransitionReason of an instance for which AwaitsHost is true.
 const awaitsHost = "Server.Restoring: waiting for a host that reaches the backups"
 
-// Usable refuses a volume whose file is missing, or whose restore has not yet removed its earlier content.
+// Usable returns an error if a volume's file is missing, or if a restore has not yet removed the volume's earlier
+// content.
 func Usable(v *model.Volume) error {
 	if v != nil && v.Missing {
 		return apierr.New("IncorrectState", "The file of the volume '%s' was not found on its host. The operator must mount the host's storage, "+
@@ -31,8 +32,8 @@ func Usable(v *model.Volume) error {
 	return nil
 }
 
-// LoseGuest ends the boots of an instance whose hosts no longer exist. If the instance was to run it AwaitsHost, unless
-// stop gives a reason to leave it stopped.
+// LoseGuest ends the boots of an instance whose hosts no longer exist. An instance that should be running then waits
+// for a host (see AwaitsHost), unless stop gives a reason to leave it stopped.
 func LoseGuest(tx *store.Tx, id, stop string) error {
 	i := store.Instances.Get(tx, id)
 	runs := i.Effective() == model.WantRunning
@@ -41,7 +42,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 			return err
 		}
 	}
-	for _, b := range slices.Collect(store.Boots.By(tx, "instance", id)) {
+	for _, b := range slices.Collect(store.BootsByInstance.All(tx, id)) {
 		end := *b
 		if end.Phase = model.PhaseReleased; b.Epoch == i.Epoch && runs {
 			end.Cause, end.Elsewhere = model.EndRestored, false
@@ -66,7 +67,7 @@ func LoseGuest(tx *store.Tx, id, stop string) error {
 	return errorsOf(releaseAddresses(tx, &next), guestGone(tx, id, false))
 }
 
-// RestoreVolume makes a volume whose hosts no longer exist come back from a snapshot.
+// RestoreVolume marks a volume whose hosts no longer exist to be restored from a snapshot.
 func RestoreVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreUnchecked, nil)
 }
@@ -86,7 +87,7 @@ func LoseContent(tx *store.Tx, v *model.Volume, why string) error {
 	return store.Volumes.Put(tx, &lost)
 }
 
-// Unreadable reports whether a volume is still only a snapshot that cannot be read.
+// Unreadable reports whether a volume's only data is in a snapshot that cannot be read.
 func Unreadable(r store.Reader, v *model.Volume) bool {
 	s := store.Snapshots.Get(r, v.SnapshotID) // a deleted snapshot stays for its volumes
 	// A restore waits for a damaged backup, which the operator may repair.
@@ -114,15 +115,15 @@ func LoseUnreadable(tx *store.Tx) (lines []string, err error) {
 	return lines, nil
 }
 
-// ForgetHost removes a host of the cloud that a backup was made of, after its guests and volumes were dealt with. It is
-// not listed among the removed hosts, so the same machine may come back.
+// ForgetHost removes a host of the cloud that was backed up, after its guests and volumes have been handled. The host
+// is not recorded as removed, so the same machine may join again.
 func ForgetHost(tx *store.Tx, id string) error {
 	h := *store.Hosts.Get(tx, id)
 	h.Up, h.Storage = false, ""
 	if err := store.Hosts.Put(tx, &h); err != nil {
 		return err
 	}
-	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", id)) {
+	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, id)) {
 		next := *s
 		if next.Host = ""; s.State == model.SnapshotPending { // AdoptDeleted finds a host for the others
 			next.State, next.Message = model.SnapshotError, "the snapshot was not complete when the backup was created"
@@ -131,7 +132,7 @@ func ForgetHost(tx *store.Tx, id string) error {
 			return err
 		}
 	}
-	for _, s := range slices.Collect(store.Strays.By(tx, "host", id)) {
+	for _, s := range slices.Collect(store.StraysByHost.All(tx, id)) {
 		if err := store.Strays.Delete(tx, s.ID); err != nil {
 			return err
 		}
@@ -139,7 +140,8 @@ func ForgetHost(tx *store.Tx, id string) error {
 	return errorsOf(GiveUp(tx, id), forgetDevices(tx, id), store.HostUsage.Delete(tx, id), store.Hosts.Delete(tx, id))
 }
 
-// AwaitsHost reports whether an instance ran when the backup was made, and has not been started since the restore.
+// AwaitsHost reports whether an instance was running when the backup was created, and has not been started since the
+// restore.
 func AwaitsHost(r store.Reader, i *model.Instance) bool {
 	b := Boot(r, i)
 	return b != nil && i.Effective() == model.WantRunning && b.Cause == model.EndRestored
@@ -148,7 +150,7 @@ func AwaitsHost(r store.Reader, i *model.Instance) bool {
 // RestoreHosts returns the hosts of a volume's zone that can restore it now.
 func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	s := store.Snapshots.Get(r, v.SnapshotID)
-	for h := range store.Hosts.By(r, "zone", store.Key(v.Region, v.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(v.Region, v.Zone)) {
 		if s != nil && h.Up && CanRead(r, s, h) && slices.Contains(h.Features, model.FeatureBackups) {
 			hosts = append(hosts, h)
 		}
@@ -156,7 +158,8 @@ func RestoreHosts(r store.Reader, v *model.Volume) (hosts []*model.Host) {
 	return hosts
 }
 
-// PlaceRestored chooses a host for an instance that AwaitsHost, or says why there is none.
+// PlaceRestored places an instance for which AwaitsHost is true on a host, or returns the reason that no host is
+// suitable.
 func PlaceRestored(tx *store.Tx, i *model.Instance, policy scheduler.Policy) (why string, err error) {
 	old := Boot(tx, i)
 	request := requestOf(tx, i, old)
@@ -192,7 +195,7 @@ func FetchRestored(tx *store.Tx, v *model.Volume) error {
 	}
 	room := func(h *model.Host) int {
 		mib := h.FreeMiB
-		for other := range store.Volumes.By(tx, "host", h.ID) {
+		for other := range store.VolumesByHost.All(tx, h.ID) {
 			if other.Restore != "" {
 				mib -= other.SizeGiB << 10
 			}
@@ -220,12 +223,13 @@ func Revert(tx *store.Tx, v *model.Volume, s *model.Snapshot) error {
 	return reviveVolume(tx, v, s, model.RestoreClearing, v.Hosts())
 }
 
-// Prefetch has a host read all of a new volume from its snapshot, with its UEFI variables and TPM state, and returns that host.
-// The volume is to hold the disk of old, which may be nil. If the preferred host is empty, Prefetch chooses one.
+// Prefetch has a host read all of a new volume from its snapshot, including its UEFI variables and TPM state, and
+// returns that host. The new volume succeeds the volume old, which may be nil: see Succeed. If preferred is empty,
+// Prefetch chooses a host.
 func Prefetch(tx *store.Tx, id string, old *model.Volume, preferred string) (host string, err error) {
 	v := *store.Volumes.Get(tx, id)
 	Succeed(tx, &v, old)
-	if v.Host = preferred; !v.Loading { // it begins as an imported image
+	if v.Host = preferred; !v.Loading { // it is created from an imported image
 		return preferred, store.Volumes.Put(tx, &v)
 	}
 

@@ -12,10 +12,11 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// Revive returns the volumes among the items to their snapshots, and starts the instances that ran. The items are from package
-// copies, for a host that has lost their files. Those without a snapshot are for GiveUp or RestoreMissing.
+// Revive restores the volumes among the items from their snapshots, and starts the instances that were running. The
+// items come from package copies, for a host that has lost their files. GiveUp or RestoreMissing handles the items
+// without a snapshot.
 func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Policy) error {
-	lacks := map[string]string{} // by instance, a volume that does not come back
+	lacks := map[string]string{} // instance ID -> a volume that cannot be restored
 	for _, item := range items {
 		if item.Lost() {
 			lacks[item.Instance] = item.ID
@@ -35,7 +36,7 @@ func Revive(tx *store.Tx, host string, items []copies.Item, policy scheduler.Pol
 			v := store.Volumes.Get(tx, item.ID)
 			others := slices.DeleteFunc(v.Hosts(), func(h string) bool { return h == host })
 			step := model.RestoreLoading
-			if len(others) > 0 { // an old or partial copy must not be taken for the restored volume
+			if len(others) > 0 { // an old or partial copy must not be mistaken for the restored volume
 				step = model.RestoreClearing
 			}
 			err = reviveVolume(tx, v, store.Snapshots.Get(tx, item.Snapshot), step, others)
@@ -79,8 +80,9 @@ func endWithoutDisk(tx *store.Tx, i *model.Instance, host string) error {
 	return endThere(tx, i, host)
 }
 
-// RestoreMissing gives up the files that a host does not find, as after a reinstallation. Volumes return to their snapshots.
-// Those without a snapshot are lost, and their instances are terminated. It returns what it did.
+// RestoreMissing abandons the volume files that a host cannot find, for example after a reinstallation. The volumes are
+// restored from their snapshots. A volume without a snapshot is lost, and if it is a root volume, its instance is
+// terminated. RestoreMissing returns the affected resources and the outcome for each.
 func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copies.Item, error) {
 	items := copies.Missing(tx, host)
 	for _, item := range items {
@@ -102,8 +104,8 @@ func RestoreMissing(tx *store.Tx, host string, policy scheduler.Policy) ([]copie
 	return items, loseVolumes(tx, host, lost)
 }
 
-// reviveVolume makes a volume one that begins as a snapshot, and has no file yet. Leftovers are the hosts that must
-// delete its earlier content.
+// reviveVolume resets a volume so that it has no file and is created again from a snapshot. leftovers lists the hosts
+// that must delete its earlier content.
 func reviveVolume(tx *store.Tx, v *model.Volume, s *model.Snapshot, step model.VolumeRestore, leftovers []string) error {
 	next := *v
 	next.Host, next.From, next.Leftovers, next.Made, next.Leaving, next.Restore = "", "", leftovers, false, model.LeaveNot, step
@@ -134,8 +136,8 @@ func endThere(tx *store.Tx, i *model.Instance, host string) error {
 	return errorsOf(releaseCapacity(tx, i, b), guestGone(tx, i.ID, true), dropComing(tx, b, "host "+host+" was lost"))
 }
 
-// startAnew starts a restored instance that was to run. It stays stopped if there is no room, or if it lacks a lost volume:
-// its programs might otherwise begin again with empty data.
+// startAnew starts a restored instance that should be running. The instance stays stopped if no host has capacity. It
+// also stays stopped if one of its volumes was lost, because its programs might otherwise start over with empty data.
 func startAnew(tx *store.Tx, id, host, lostVolume string, policy scheduler.Policy) error {
 	i := store.Instances.Get(tx, id)
 	old := Boot(tx, i)

@@ -4,15 +4,17 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// A root volume is replaced between two boots: the guest is asked to shut down, and the next one, on the same host and with
-// the same addresses, has the new volume. If that one does not come to run, the one after it has the old volume again.
+// A root volume is replaced between two boots. The guest is asked to shut down, and the next guest starts with the new
+// volume, on the same host and with the same addresses. If that guest fails to start, the following guest gets the old
+// volume back.
 
-// ReplaceRoot begins to replace the root volume of an instance that runs. The caller has filled in what the new one is to be,
-// and who asks for what.
+// ReplaceRoot creates the volume v and starts to replace the root volume of a running instance with it. The caller must
+// have set the new volume's attributes, and the task's owner and parameters.
 func ReplaceRoot(tx *store.Tx, t model.RootTask, v model.Volume) (*model.RootTask, error) {
 	v.State, v.Created, v.Loading = model.VolumeCreating, tx.Now(), loads(tx, &v)
 	Succeed(tx, &v, store.Volumes.Get(tx, t.Old))
@@ -22,11 +24,11 @@ func ReplaceRoot(tx *store.Tx, t model.RootTask, v model.Volume) (*model.RootTas
 	return ReplaceRootWith(tx, t, v.ID)
 }
 
-// ReplaceRootWith is ReplaceRoot for a volume that exists, and that no instance has.
+// ReplaceRootWith is like ReplaceRoot, for an existing volume that is not attached to an instance.
 func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.RootTask, error) {
 	if old := store.Volumes.Get(tx, t.Old); t.LaunchDigest == "" && t.LaunchSnapshot == "" {
 		t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
-		if before := store.RootTasks.First(tx, "instance", t.Instance); before != nil {
+		if before := store.RootTasksByInstance.First(tx, t.Instance); before != nil {
 			t.LaunchDigest, t.LaunchSnapshot = before.LaunchDigest, before.LaunchSnapshot
 		}
 	}
@@ -38,7 +40,7 @@ func ReplaceRootWith(tx *store.Tx, t model.RootTask, volume string) (*model.Root
 const rootTasksShown = 20
 
 func forgetRootTasks(tx *store.Tx, instance string) error {
-	all := slices.SortedFunc(store.RootTasks.By(tx, "instance", instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
+	all := slices.SortedFunc(store.RootTasksByInstance.All(tx, instance), func(x, y *model.RootTask) int { return y.Created.Compare(x.Created) })
 	for _, t := range all[min(len(all), rootTasksShown):] {
 		if err := store.RootTasks.Delete(tx, t.ID); err != nil {
 			return err
@@ -47,10 +49,10 @@ func forgetRootTasks(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// Succeed records on a new volume that it holds the disk that old has held, so that the disk's backups and TPM follow it.
-// Old may be nil.
+// Succeed records that a new volume replaces the volume old as the same disk, so that the disk's backups and TPM state
+// carry over to it. old may be nil.
 func Succeed(tx *store.Tx, v, old *model.Volume) {
-	if !tx.Knows(13) {
+	if !tx.Knows(schema.Copies) {
 		return
 	}
 	if v.Filled = tx.Now(); old != nil {
@@ -58,15 +60,16 @@ func Succeed(tx *store.Tx, v, old *model.Volume) {
 	}
 }
 
-// ReplacingRoot returns the task that replaces an instance's root volume now, or nil.
+// ReplacingRoot returns an instance's root volume replacement task in progress, or nil.
 func ReplacingRoot(r store.Reader, instance string) *model.RootTask {
-	for t := range store.RootTasks.By(r, "busy", instance) {
+	for t := range store.RootTasksByBusy.All(r, instance) {
 		return t
 	}
 	return nil
 }
 
-// swapRoot gives an instance whose guest has ended the other root volume of a task. It reports false if that is gone.
+// swapRoot exchanges the root volume of an instance whose guest has ended for the task's other volume. It returns false
+// if that volume is no longer available.
 func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	i := store.Instances.Get(tx, t.Instance)
 	from, to := store.Volumes.Get(tx, t.Old), store.Volumes.Get(tx, t.New)
@@ -83,7 +86,8 @@ func swapRoot(tx *store.Tx, t *model.RootTask) (bool, error) {
 	return true, errorsOf(store.Volumes.Put(tx, freeVolume(tx, from)), store.Volumes.Put(tx, &next), store.Instances.Put(tx, &root))
 }
 
-// rootBetween does what a task calls for between two boots of its instance.
+// rootBetween advances a root volume replacement between two boots of its instance. It swaps in the new volume or, if
+// the guest failed with the new volume, swaps the old volume back and fails the task.
 func rootBetween(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	if t == nil {
@@ -97,7 +101,8 @@ func rootBetween(tx *store.Tx, instance string) error {
 	return endRootTask(tx, t, model.RootTaskFailed)
 }
 
-// rootRuns notes that an instance's guest runs, or that its instance is not to run any more.
+// rootRuns ends a root volume replacement when the guest runs with the new volume, or the instance should no longer
+// run.
 func rootRuns(tx *store.Tx, instance string) error {
 	t := ReplacingRoot(tx, instance)
 	switch {
@@ -106,12 +111,12 @@ func rootRuns(tx *store.Tx, instance string) error {
 	case store.Instances.Get(tx, instance).RootVolume == t.New:
 		return endRootTask(tx, t, model.RootTaskSucceeded)
 	case store.Instances.Get(tx, instance).Effective() == model.WantRunning:
-		return nil // the guest that is to end runs again
+		return nil // the guest that must shut down is running again
 	}
 	return endRootTask(tx, t, model.RootTaskFailed)
 }
 
-// endRootTask ends a task, and deletes the volume that is not wanted any more.
+// endRootTask ends a task, and deletes the volume that is no longer needed.
 func endRootTask(tx *store.Tx, t *model.RootTask, as model.RootTaskState) error {
 	next, leaves := *t, t.New
 	next.State, next.Ended = as, tx.Now()

@@ -10,41 +10,42 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// SnapshotReport is what a host says of a snapshot that it makes or removes.
+// SnapshotReport is a host's report about a snapshot that it is creating or deleting.
 type SnapshotReport struct {
 	ID       string
-	State    model.SnapshotState // deleted: nothing of it is left
+	State    model.SnapshotState // deleted means that the host has removed its data
 	Progress int
 	Message  string
 	Stored   int64
 	Begun    bool
-	Written  time.Time // when blocks of it came last, if they are sent
+	Written  time.Time // when the last block was uploaded, if a user uploads the blocks
 	UefiData []byte    // the UEFI variables of its volume, if an image waits for them
 
-	// What follows is of a disk that is imported or exported.
+	// The following fields describe a disk import or export.
 	SizeGiB   int
-	Bytes     int64 // of its file
+	Bytes     int64 // the size of the disk's file
 	Appliance model.Appliance
 	Stage     string
 	BootMode  string
 	ISO       bool
-	Checksum  string // that its file was verified against
+	Checksum  string // the checksum that the file was verified against
 }
 
-// ErrNoRepository says that a volume's host has no place for snapshots.
+// ErrNoRepository means that no host has a snapshot repository that the operation can use.
 var ErrNoRepository = errors.New("no snapshot repository is available")
 
-// BeginSnapshot has a volume's host make a snapshot. The caller has filled in whose it is, and what
-// its user says of it.
+// BeginSnapshot has a volume's host create a snapshot of the volume. The caller must have set the owner and the details
+// that the user supplied.
 func BeginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
 	return beginSnapshot(tx, v, s, false)
 }
 
-// BeginFullSnapshot is BeginSnapshot for a snapshot that shares no blocks with earlier ones.
+// BeginFullSnapshot is like BeginSnapshot, but the snapshot shares no blocks with earlier snapshots.
 func BeginFullSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot) (*model.Snapshot, error) {
 	return beginSnapshot(tx, v, s, true)
 }
@@ -81,11 +82,11 @@ func beginSnapshot(tx *store.Tx, v *model.Volume, s model.Snapshot, full bool) (
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// UnknownVolume is what EC2 shows of snapshots that were not made of a volume.
+// UnknownVolume is the volume ID that EC2 shows for snapshots that were not created from a volume.
 const UnknownVolume = "vol-ffffffff"
 
-// CopySnapshot has a host make a snapshot that has all of another, in the same repository. They share blocks unless the
-// copy is encrypted otherwise. The caller has filled in whose it is, what its user says of it, and how it is encrypted.
+// CopySnapshot has a host copy a snapshot within its repository. The copy shares blocks with the source unless it is
+// encrypted differently. The caller must have set the owner, the details that the user supplied, and the encryption.
 func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
 	host := reaches(tx, of.Repository, "")
 	if host == "" {
@@ -102,8 +103,8 @@ func CopySnapshot(tx *store.Tx, of *model.Snapshot, s model.Snapshot) (*model.Sn
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// settled gives a volume that never was in a guest a host, which makes its file: that of its instance, or one
-// that reaches the snapshot that the volume begins as.
+// settled assigns a host to a volume that no guest has used yet, so that the host creates the volume's file. It chooses
+// the host of the volume's instance, or else a host that can read the volume's source snapshot.
 func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	if v.Host != "" {
 		return v, nil
@@ -116,7 +117,7 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	}
 	from := store.Snapshots.Get(tx, v.SnapshotID)
 	for _, cordoned := range []bool{false, true} {
-		for h := range store.Hosts.By(tx, "zone", store.Key(v.Region, v.Zone)) {
+		for h := range store.HostsByZone.All(tx, store.Key(v.Region, v.Zone)) {
 			if next.Host == "" && h.Up && h.Repository != "" && h.Cordoned == cordoned && (from == nil || CanRead(tx, from, h)) {
 				next.Host = h.ID
 			}
@@ -128,14 +129,15 @@ func settled(tx *store.Tx, v *model.Volume) (*model.Volume, error) {
 	return &next, store.Volumes.Put(tx, &next)
 }
 
-// parentOf returns the snapshot that has most of a volume's content: its last one, or the one that
-// it was made from. It is nil if there is none in the repository, or if its line is damaged.
+// parentOf returns the parent for an incremental snapshot of a volume: the volume's latest snapshot, or else the
+// snapshot that the volume was created from. It returns nil if the repository has neither, or if the parent's line is
+// damaged.
 func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.Snapshot) {
 	fits := func(s *model.Snapshot) bool {
 		return s != nil && s.State == model.SnapshotCompleted && s.Repository == repository && s.SizeGiB <= v.SizeGiB &&
 			s.KMSKey == v.KMSKey && (v.KMSKey == "" || bytes.Equal(s.Key, v.DataKey))
 	}
-	for s := range store.Snapshots.By(r, "volume", v.ID) {
+	for s := range store.SnapshotsByVolume.All(r, v.ID) {
 		if fits(s) && (last == nil || s.Created.After(last.Created)) {
 			last = s
 		}
@@ -144,7 +146,7 @@ func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.S
 		last = s
 	}
 	if last != nil {
-		for s := range store.Snapshots.By(r, "line", last.Line) {
+		for s := range store.SnapshotsByLine.All(r, last.Line) {
 			if s.Damage != "" {
 				return nil
 			}
@@ -153,7 +155,8 @@ func parentOf(r store.Reader, v *model.Volume, repository string) (last *model.S
 	return last
 }
 
-// DeleteSnapshot takes a snapshot from its user. Its host removes what no other refers to.
+// DeleteSnapshot marks a snapshot as deleted and removes it from its account. A host then deletes the blocks that no
+// other snapshot refers to.
 func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	next := *s
 	next.Owned, next.State, next.Tags, next.Host, next.Bin = model.Owned{}, model.SnapshotDeleted, nil, collector(tx, s), model.Bin{}
@@ -164,7 +167,8 @@ func DeleteSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return settleTasks(tx, &next)
 }
 
-// collector is a host that reaches the snapshot's repository, its own if that is up.
+// collector returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own host, and
+// also falls back to that host if no host is suitable.
 func collector(r store.Reader, s *model.Snapshot) string {
 	if h := store.Hosts.Get(r, s.Host); h != nil && h.Up && h.Repository == s.Repository {
 		return h.ID
@@ -172,7 +176,7 @@ func collector(r store.Reader, s *model.Snapshot) string {
 	return cmp.Or(reaches(r, s.Repository, s.Host), s.Host)
 }
 
-// ReportSnapshot takes a host's word about a snapshot. Saying it again changes nothing.
+// ReportSnapshot applies a host's report about a snapshot. Repeating a report changes nothing.
 func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 	s := store.Snapshots.Get(tx, r.ID)
 	if s == nil {
@@ -193,7 +197,7 @@ func ReportSnapshot(tx *store.Tx, host string, r SnapshotReport) error {
 			return store.Snapshots.Put(tx, &next)
 		}
 		return nil
-	case r.ISO && s.Import.Bootable && !tx.Knows(10):
+	case r.ISO && s.Import.Bootable && !tx.Knows(schema.Peripherals):
 		next.State, next.Message = model.SnapshotError, "ClientError: an ISO cannot be imported until all servers of this cloud are upgraded"
 	case r.State == model.SnapshotPending:
 		next.Progress, next.Message, next.Begun = max(s.Progress, min(r.Progress, 99)), clip(r.Message), s.Begun || r.Begun
@@ -227,12 +231,13 @@ func putSnapshot(tx *store.Tx, s *model.Snapshot) error {
 	return errors.Join(settleImages(tx, s), settleTasks(tx, s))
 }
 
-// handOver has another host make a volume's snapshots: it has the volume's file too, and its guest.
+// handOver reassigns a volume's pending snapshots to another host, which shares the volume's storage and now has its
+// guest.
 func handOver(tx *store.Tx, v *model.Volume, host string) error {
 	if v.Host == host || !sameStorage(tx, v.Host, host) {
 		return nil
 	}
-	for _, s := range slices.Collect(store.Snapshots.By(tx, "volume", v.ID)) {
+	for _, s := range slices.Collect(store.SnapshotsByVolume.All(tx, v.ID)) {
 		if s.State != model.SnapshotPending || s.Host != v.Host {
 			continue
 		}
@@ -247,13 +252,13 @@ func handOver(tx *store.Tx, v *model.Volume, host string) error {
 	return nil
 }
 
-// loseSnapshots ends what a host that goes was to do for snapshots: those that it was making fail, and
-// another one removes what was deleted.
+// loseSnapshots handles the snapshot work of a lost or removed host. The snapshots that it was creating fail, unless
+// another host can continue their upload or import. Another host takes over its deletions.
 func loseSnapshots(tx *store.Tx, host string) error {
 	if err := loseTransfers(tx, host); err != nil {
 		return err
 	}
-	for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+	for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 		next := *s
 		var err error
 		if other := reaches(tx, s.Repository, host); s.State == model.SnapshotPending && s.Upload.Patience > 0 && other != "" {
@@ -274,7 +279,7 @@ func loseSnapshots(tx *store.Tx, host string) error {
 	return nil
 }
 
-// reaches returns a host that is up and has a repository, besides one.
+// reaches returns a host other than besides that is up and uses the given repository, or "".
 func reaches(r store.Reader, repository, besides string) string {
 	for h := range store.Hosts.List(r) {
 		if h.Up && h.ID != besides && h.Repository == repository {
@@ -284,7 +289,7 @@ func reaches(r store.Reader, repository, besides string) string {
 	return ""
 }
 
-// The states of an image. One that is made of a snapshot is pending until that is completed.
+// The states of an image. An image that is created from snapshots is pending until they are completed.
 const (
 	ImagePending      = "pending"
 	ImageFailed       = "failed"
@@ -292,9 +297,9 @@ const (
 	ImageDeregistered = "deregistered"
 )
 
-// settleImages moves on the images that wait for a snapshot.
+// settleImages updates the state of the pending images that wait for a snapshot.
 func settleImages(tx *store.Tx, s *model.Snapshot) error {
-	for i := range store.Images.By(tx, "account", s.Account) {
+	for i := range store.ImagesByAccount.All(tx, s.Account) {
 		if i.State != ImagePending || !slices.Contains(i.Snapshots(), s.ID) {
 			continue
 		}
@@ -319,18 +324,18 @@ func settleImages(tx *store.Tx, s *model.Snapshot) error {
 	return nil
 }
 
-// Followed reports whether a snapshot is being made that follows this one, or is a copy of it, or a volume has not all of it yet: it
-// stays whole until then.
+// Followed reports whether a snapshot is still needed as the parent or the source of a pending snapshot, or by a volume
+// that is still loading from it. The snapshot's data must be kept until then.
 func Followed(r store.Reader, s *model.Snapshot) bool {
-	for range store.Volumes.By(r, "loading", s.ID) {
+	for range store.VolumesByLoading.All(r, s.ID) {
 		return true
 	}
-	for x := range store.Snapshots.By(r, "source", s.ID) {
+	for x := range store.SnapshotsBySource.All(r, s.ID) {
 		if x.State == model.SnapshotPending {
 			return true
 		}
 	}
-	for x := range store.Snapshots.By(r, "line", s.Line) {
+	for x := range store.SnapshotsByLine.All(r, s.Line) {
 		if x.Parent == s.ID && x.State == model.SnapshotPending {
 			return true
 		}

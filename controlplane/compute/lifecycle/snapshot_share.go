@@ -8,13 +8,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// What an account blocks of sharing snapshots with all, in EC2's words.
+// The states of an account's block public access setting for snapshots, as EC2 names them.
 const (
 	SharingUnblocked  = "unblocked"
 	SharingBlockedAll = "block-all-sharing"
 )
 
-// SharingBlocked returns what an account blocks in a region.
+// SharingBlocked returns the state of an account's block public access setting for snapshots in a region.
 func SharingBlocked(r store.Reader, of model.Owned) string {
 	if a := store.Accounts.Get(r, of.Account); a != nil {
 		return cmp.Or(a.SnapshotSharing[of.Region], SharingUnblocked)
@@ -22,7 +22,7 @@ func SharingBlocked(r store.Reader, of model.Owned) string {
 	return SharingUnblocked
 }
 
-// MayUse reports whether an account may read a snapshot of a region, and make volumes and copies of it.
+// MayUse reports whether an account may read a snapshot in a region, copy it, and create volumes from it.
 func MayUse(r store.Reader, s *model.Snapshot, account, region string) bool {
 	if s.OwnedBy(account, region) {
 		return true

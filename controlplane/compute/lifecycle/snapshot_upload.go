@@ -10,8 +10,8 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// OpenSnapshot begins a snapshot whose blocks its user sends. The caller has filled in whose it is, its size, what its
-// user says of it, how patient it is, and how it is encrypted unless there is a parent.
+// OpenSnapshot starts a snapshot whose blocks the user uploads. The caller must have set the owner, the size, the
+// details that the user supplied, the timeout (Upload.Patience) and, unless there is a parent, the encryption.
 func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*model.Snapshot, error) {
 	s.ID, s.Volume, s.Created, s.State, s.Begun = ids.New(ids.Snapshot), UnknownVolume, tx.Now(), model.SnapshotPending, true
 	s.Upload.Written = tx.Now()
@@ -38,7 +38,7 @@ func OpenSnapshot(tx *store.Tx, parent *model.Snapshot, s model.Snapshot) (*mode
 	return &s, store.Snapshots.Put(tx, &s)
 }
 
-// CloseSnapshot has a host make a snapshot of the blocks that were sent.
+// CloseSnapshot has a host complete a snapshot from the blocks that were uploaded.
 func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byte) error {
 	next := *s
 	next.Host = Reader(tx, s)
@@ -46,10 +46,11 @@ func CloseSnapshot(tx *store.Tx, s *model.Snapshot, blocks int64, checksum []byt
 	return store.Snapshots.Put(tx, &next)
 }
 
-// Reader is a host that is up and reaches a snapshot's repository, its own before others; if there is none, it is its own.
+// Reader returns a host that is up and can access a snapshot's repository. It prefers the snapshot's own host, and also
+// falls back to that host if no host is suitable.
 func Reader(r store.Reader, s *model.Snapshot) string { return collector(r, s) }
 
-// UploadDue returns when a snapshot that waits for blocks is given up; zero: it does not wait.
+// UploadDue returns the time at which a snapshot's upload times out, or zero if the snapshot is not waiting for blocks.
 func UploadDue(r store.Reader, id string) time.Time {
 	if s := store.Snapshots.Get(r, id); s != nil && s.Open() {
 		return s.Upload.Written.Add(s.Upload.Patience)
@@ -57,7 +58,7 @@ func UploadDue(r store.Reader, id string) time.Time {
 	return time.Time{}
 }
 
-// AbandonUpload ends a snapshot for which no blocks come any more.
+// AbandonUpload fails a snapshot whose upload has timed out.
 func AbandonUpload(tx *store.Tx, id string, now time.Time) error {
 	if due := UploadDue(tx, id); due.IsZero() || now.Before(due) {
 		return nil

@@ -10,32 +10,32 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Spot instances run in the room that others leave, and give it back after a notice.
+// Spot instances use spare capacity, and give it back after an interruption notice.
 
-// SpotNotice is how long a guest knows of its interruption beforehand.
+// SpotNotice is the time between a Spot instance's interruption notice and its interruption.
 const SpotNotice = 2 * time.Minute
 
-// Why a Spot instance is interrupted, as its request's status code ends.
+// The reasons for a Spot interruption. Each is the suffix of the Spot request's status code.
 const SpotNoCapacity, SpotByPrice = "no-capacity", "by-price"
 
-// amount is vCPUs and memory.
+// amount is a quantity of vCPUs and memory.
 type amount struct{ vcpus, mib int }
 
 func (a amount) plus(b *model.Boot, times int) amount {
 	return amount{a.vcpus + times*b.VCPUs, a.mib + times*b.MemoryMiB}
 }
 
-// of returns the share of another amount that it is, by what is scarcer.
+// of returns a as a fraction of all, by vCPUs or by memory, whichever fraction is larger.
 func (a amount) of(all amount) float64 {
 	return max(float64(a.vcpus)/float64(max(all.vcpus, 1)), float64(a.mib)/float64(max(all.mib, 1)))
 }
 
-// Room is how full some hosts are.
+// Room is the capacity and the usage of a set of hosts.
 type Room struct {
 	all      amount
-	used     amount // without Spot guests that are on their way out
+	used     amount // excludes Spot guests that are being interrupted or stopped
 	onDemand amount
-	Lent     []*model.Boot // Spot guests that stay
+	Lent     []*model.Boot // the Spot guests that are not being interrupted or stopped
 }
 
 func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
@@ -43,7 +43,7 @@ func (z *Room) add(r store.Reader, policy scheduler.Policy, row *model.Host) {
 	z.all = amount{z.all.vcpus + policy.VCPUs(&h), z.all.mib + policy.MemoryMiB(&h)}
 	held := &model.Boot{VCPUs: h.UsedVCPUs, MemoryMiB: h.UsedMemoryMiB}
 	z.used, z.onDemand = z.used.plus(held, 1), z.onDemand.plus(held, 1)
-	for b := range store.Boots.By(r, "spot", row.ID) {
+	for b := range store.BootsBySpot.All(r, row.ID) {
 		if z.onDemand = z.onDemand.plus(b, -1); leaving(r, b) {
 			z.used = z.used.plus(b, -1)
 		} else {
@@ -57,10 +57,10 @@ func leaving(r store.Reader, b *model.Boot) bool {
 	return i == nil || !i.Spot.Ends.IsZero() || i.Effective() != model.WantRunning
 }
 
-// RoomIn returns that of a zone's hosts that take instances.
+// RoomIn returns the Room of a zone's hosts that accept instances.
 func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room {
 	z := new(Room)
-	for h := range store.Hosts.By(r, "zone", store.Key(region, zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(region, zone)) {
 		if h.Up && !h.Cordoned && !h.Draining {
 			z.add(r, policy, h)
 		}
@@ -68,18 +68,18 @@ func RoomIn(r store.Reader, policy scheduler.Policy, region, zone string) *Room 
 	return z
 }
 
-// Takes returns how many more Spot instances of a size may start. They leave twice the reserve free: without that gap
-// each launch on demand would end one, and the next would start as soon as it is gone.
+// Takes returns how many more Spot instances of a size may start. They must leave twice the Spot reserve free. Without
+// that margin, each On-Demand launch would interrupt a Spot instance, and another would start as soon as it had ended.
 func (z *Room) Takes(policy scheduler.Policy, size Size) int {
 	percent := 100 - 2*policy.SpotReserve
 	return max(0, min((z.all.vcpus*percent/100-z.used.vcpus)/max(size.VCPUs, 1), (z.all.mib*percent/100-z.used.mib)/max(size.MemoryMiB, 1)))
 }
 
-// Price is that of Spot instances as a share of the price on demand. It says how likely an interruption is.
+// Price returns the Spot price as a fraction of the On-Demand price. It indicates how likely an interruption is.
 func (z *Room) Price() float64 { return 0.2 + 0.8*math.Pow(min(z.onDemand.of(z.all), 1), 3) }
 
-// Over returns the Spot guests that have to go for some percent to be free. The youngest are taken, and of those the ones
-// spared that turn out not to be needed because a larger one goes too.
+// Over returns the Spot guests to interrupt so that the given percentage of the capacity is free. It selects the
+// youngest guests, and then spares each guest whose capacity is not needed because a larger guest was also selected.
 func (z *Room) Over(free float64) (out []*model.Boot) {
 	used := z.used
 	fits := func(a amount) bool { return a.of(z.all) <= 1-free/100 }
@@ -108,7 +108,7 @@ func Warn(tx *store.Tx, instance string) error {
 	return store.Instances.Put(tx, &i)
 }
 
-// GiveNotice tells it when it will be interrupted.
+// GiveNotice sets the time at which a Spot instance will be interrupted, unless the instance already has a notice.
 func GiveNotice(tx *store.Tx, instance, why string) error {
 	i := *store.Instances.Get(tx, instance)
 	if !i.Spot.Ends.IsZero() {
@@ -118,7 +118,7 @@ func GiveNotice(tx *store.Tx, instance, why string) error {
 	return errorsOf(store.Instances.Put(tx, &i), Warn(tx, instance))
 }
 
-// Interrupt stops or terminates it.
+// Interrupt stops or terminates a Spot instance, according to its interruption behavior.
 func Interrupt(tx *store.Tx, i *model.Instance) error {
 	to, why := model.WantTerminated, model.ReasonFor("Server.SpotInstanceTermination", "Spot instance termination")
 	if i.Spot.Action == "stop" {
@@ -127,28 +127,31 @@ func Interrupt(tx *store.Tx, i *model.Instance) error {
 	return EndBecause(tx, i, to, why)
 }
 
-// PlaceOverSpot places boots on demand that found too little room, as if no Spot guest ran. It takes the room that is free first.
-// Each of them then needs Reclaim.
+// PlaceOverSpot places On-Demand boots that found too little capacity, as if no Spot guest were running. It uses free
+// capacity first. The caller must then call Reclaim for each boot.
 func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, request scheduler.Request) scheduler.Placement {
-	if !store.SpotRequests.Has(r, "region", region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
+	if !store.SpotRequestsByRegion.Has(r, region) || request.Cores.Count > 0 { // Spot guests hold no dedicated cores
 		return scheduler.Placement{}
 	}
 	free := scheduler.List(slices.Collect(View(r, region, policy).Hosts.All()))
 	lent := slices.Clone(free)
 	for n := range lent {
-		for b := range store.Boots.By(r, "spot", lent[n].ID) {
+		for b := range store.BootsBySpot.All(r, lent[n].ID) {
 			lent[n].UsedVCPUs, lent[n].UsedMemoryMiB = lent[n].UsedVCPUs-b.VCPUs, lent[n].UsedMemoryMiB-b.MemoryMiB
 		}
 	}
 	request.Max = request.Min
 	all, _ := scheduler.Place(scheduler.View{Hosts: lent, Policy: policy}, request)
-	if len(all.Assignments) < 2 || request.Group != nil || len(request.Slots) > 0 { // those tie the boots to each other
+	// A placement group or a reservation makes the placements depend on each other.
+	if len(all.Assignments) < 2 || request.Group != nil || len(request.Slots) > 0 {
 		return all
 	}
 	request.Zones, request.Min = []string{all.Zone}, 1
 	some, _ := scheduler.Place(scheduler.View{Hosts: free, Policy: policy}, request)
 	rest := all.Assignments
-	for _, s := range some.Assignments { // each takes the place of one on its own host if it can, so that no host gets more than either answer gave it
+	// Each replaces an assignment on the same host if possible, so that no host gets more boots than either placement
+	// gave it.
+	for _, s := range some.Assignments {
 		if n := slices.IndexFunc(rest, func(o scheduler.Assignment) bool { return o.Host == s.Host }); n >= 0 {
 			rest = slices.Delete(rest, n, n+1)
 		}
@@ -156,9 +159,10 @@ func PlaceOverSpot(r store.Reader, region string, policy scheduler.Policy, reque
 	return scheduler.Placement{Zone: all.Zone, Assignments: append(some.Assignments, rest...)[:request.Max]}
 }
 
-// Reclaim gives notice to as many Spot guests as an instance's new boot needs gone from its host, and has the boot wait for them.
+// Reclaim gives an interruption notice to enough Spot guests to free capacity for an instance's new boot on its host.
+// The boot waits until those guests have ended.
 func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
-	if !store.SpotRequests.Has(tx, "region", i.Region) || i.CPUClass == model.CPUDedicated {
+	if !store.SpotRequestsByRegion.Has(tx, i.Region) || i.CPUClass == model.CPUDedicated {
 		return nil
 	}
 	b, z := *Boot(tx, i), new(Room)
@@ -175,9 +179,9 @@ func Reclaim(tx *store.Tx, policy scheduler.Policy, i *model.Instance) error {
 	return store.Boots.Put(tx, &b)
 }
 
-// roomHeld reports whether a Spot guest is still there that had to leave when a boot was placed.
+// roomHeld reports whether a Spot guest that had to be interrupted when a boot was placed is still on the boot's host.
 func roomHeld(r store.Reader, b *model.Boot) bool {
-	for o := range store.Boots.By(r, "spot", b.Host) {
+	for o := range store.BootsBySpot.All(r, b.Host) {
 		if i := store.Instances.Get(r, o.Instance); i != nil && leaving(r, o) && !i.Spot.Ends.After(b.Created.Add(SpotNotice)) {
 			return true
 		}

@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// KeepStray writes a stray guest as its host reports it. While it runs it holds room there,
-// however full the host is: it is there.
+// KeepStray stores a stray guest as its host reports it. A running stray reserves capacity even if that overcommits the
+// host, because the guest already uses that capacity.
 func KeepStray(tx *store.Tx, s *model.Stray) error {
 	next, old := *s, store.Strays.Get(tx, s.ID)
 	next.Since = tx.Now()
@@ -24,7 +24,7 @@ func KeepStray(tx *store.Tx, s *model.Stray) error {
 	return errorsOf(store.Strays.Put(tx, &next), strayDevices(tx, &next))
 }
 
-// ForgetStray deletes a stray guest that is there no more, or no stray.
+// ForgetStray deletes the row of a stray guest that no longer exists or is no longer a stray.
 func ForgetStray(tx *store.Tx, id string) error {
 	old := store.Strays.Get(tx, id)
 	if old == nil {
@@ -36,7 +36,7 @@ func ForgetStray(tx *store.Tx, id string) error {
 	return errorsOf(store.Strays.Delete(tx, id), strayDevices(tx, old))
 }
 
-// strayRoom changes what the host's usage has of a stray guest from one row to the next.
+// strayRoom updates a host's usage when a stray guest's row changes from old to next. Either may be nil.
 func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 	var host string
 	var boots, vcpus, memory int
@@ -60,8 +60,8 @@ func strayRoom(tx *store.Tx, old, next *model.Stray) error {
 	return change(tx, u)
 }
 
-// Superseded reports whether the state says that a stray guest is to be gone: its instance was
-// terminated, or runs as a later boot.
+// Superseded reports whether a stray guest must be ended, because the state shows that its instance was terminated or
+// has a later boot.
 func Superseded(r store.Reader, s *model.Stray) bool {
 	i := store.Instances.Get(r, s.Instance)
 	return i != nil && (i.Desired == model.WantTerminated || i.Epoch > s.Epoch)

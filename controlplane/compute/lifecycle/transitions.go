@@ -9,43 +9,42 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ShutByItself is the reason for the state of an instance whose guest shut down without
-// being asked to.
+// ShutByItself is the state reason for an instance whose guest shut down without being asked to.
 var ShutByItself = model.ReasonFor("Client.InstanceInitiatedShutdown", "Instance initiated shutdown")
 
-// verdict is what is to be done for an instance.
+// verdict is the next action to take for an instance.
 type verdict int
 
 const (
 	nothing     verdict = iota
-	recovered           // its host lost touch: Recover or PlaceRestored gives it the next boot
-	elsewhere           // its host could not begin: PlaceAnew gives it the next boot
-	endedItself         // the guest shut down: stop or terminate, as its owner asked
-	crashed             // the guest died: stop, with the reason
-	failed              // it never ran: terminate if it was the first launch, else stop
-	timedOut            // the same, because it took too long
-	force               // it does not go down: destroy it
+	recovered           // its host lost contact: Recover or PlaceRestored creates the next boot
+	elsewhere           // its host could not start the guest: PlaceAnew creates the next boot
+	endedItself         // the guest shut down: stop or terminate, according to the shutdown behavior
+	crashed             // the guest crashed: stop, and record the reason
+	failed              // the guest never ran: terminate if this was the first launch, otherwise stop
+	timedOut            // the launch took too long: handled like failed
+	force               // the guest did not shut down in time: destroy it
 	forceItself         // the same, for a guest that shuts down by itself
-	complain            // tell the user that the host is silent
-	letGo               // the guest is gone: release what a terminated instance has
+	complain            // tell the user that the host is not responding
+	letGo               // the guest has ended: release a terminated instance's interfaces and volumes
 	forget              // remove the rows
-	begin               // it waited to be started again, and it is its turn
-	sayLate             // tell the user that it is not back yet
+	begin               // a queued restart may start now
+	sayLate             // tell the user that the restart is overdue
 )
 
-// situation is what verdicts rest on.
+// situation is the input from which decide derives a verdict.
 type situation struct {
 	i        *model.Instance
-	b        *model.Boot // nil if it never had one, or it is forgotten
+	b        *model.Boot // nil if the instance never had a boot, or the boot was deleted
 	hostGone bool        // the boot's host was removed from the cluster
 	devices  bool        // it is terminated, and a host has not yet confirmed that its devices are free
-	fetches  bool        // a volume of the instance is still copied to the host
-	turn     time.Time   // when a boot that waits may begin; zero: when others have
+	fetches  bool        // a volume of the instance is still being copied to the host
+	turn     time.Time   // when a queued boot may start; zero if it must wait for other boots
 }
 
 func (s situation) alive() bool { return s.b != nil && s.b.Phase < model.PhaseEnded }
 
-// rules are what follows at once. The first that holds counts.
+// rules are the immediate transitions. The first rule that matches applies.
 var rules = []struct {
 	when func(situation) bool
 	then verdict
@@ -65,16 +64,16 @@ var rules = []struct {
 	}, failed},
 }
 
-// ended reports whether the guest is gone although it is to run.
+// ended reports whether the guest has ended although the instance should be running.
 func (s situation) ended() bool {
 	return s.i.Effective() == model.WantRunning && s.b != nil && !s.alive()
 }
 
-// deadlines are what follows when a state lasts too long: every state that is not
-// final has one. The states are EC2's, as model.StateOf derives them.
+// deadlines are the transitions that apply when a state lasts too long. Every state that is not final has a deadline.
+// The states are EC2's, as model.StateOf derives them.
 var deadlines = []struct {
 	in    model.State
-	when  func(situation) bool // nil is always
+	when  func(situation) bool // nil means always
 	since func(situation) time.Time
 	after time.Duration
 	then  verdict
@@ -91,31 +90,31 @@ var deadlines = []struct {
 	{model.StateTerminated, removable, func(s situation) time.Time { return s.i.Terminated }, TerminatedShown, forget},
 }
 
-// itself holds for a guest that shuts down without being asked to.
+// itself reports whether the guest is shutting down without being asked to.
 func itself(s situation) bool { return s.i.Effective() == model.WantRunning }
 
-// gently holds for a guest that was asked to shut down and not forced yet.
+// gently reports whether the guest was asked to shut down and has not been forced off yet.
 func gently(s situation) bool { return !itself(s) && !s.i.ForceStop && !saving(s) }
 
-// saving holds for a guest whose memory is being saved.
+// saving reports whether the guest's memory is being saved.
 func saving(s situation) bool { return s.i.Hibernated() && !s.i.ForceStop }
 
-// unsaid holds until complain has told that the host is silent.
+// unsaid reports whether the verdict complain has yet to tell the user that the host is not responding.
 func unsaid(s situation) bool { return !itself(s) && !saving(s) && s.i.Transition != silent(s.b) }
 
-// notBack holds for a guest that is being started again, until sayLate has told.
+// notBack reports whether the guest is being restarted, and the verdict sayLate has not yet reported a delay.
 func notBack(s situation) bool {
 	return s.b.Phase < model.PhaseRunning && !s.b.Waits() && s.i.Transition != late(s.b)
 }
 
-// removable holds when no host can have anything of the instance any more.
+// removable reports whether no host can still have any resource of a terminated instance.
 func removable(s situation) bool {
 	return !s.i.Terminated.IsZero() && !s.devices && (s.b == nil || s.b.Phase == model.PhaseReleased || s.hostGone)
 }
 
 func lastChange(s situation) time.Time { return s.b.LastChange }
 
-// decided is when it was decided that the guest has to go.
+// decided returns the time of the decision to end the guest.
 func decided(s situation) time.Time {
 	if s.i.Outcome.Epoch == s.i.Epoch && s.i.Outcome.At.After(s.i.DesiredAt) {
 		return s.i.Outcome.At
@@ -128,8 +127,8 @@ func silent(b *model.Boot) string {
 		"Server.InternalError: host %s has not confirmed that the guest has stopped; the instance stays in this state until it does", b.Host)
 }
 
-// decide says what is to be done for an instance now, and if nothing is, when to look
-// again (zero: not before something changes).
+// decide returns the action to take for an instance now. If there is no action, due is the time at which to check
+// again, or zero if only a change of the state can require an action.
 func decide(s situation, now time.Time) (v verdict, due time.Time) {
 	for _, r := range rules {
 		if r.when(s) {
@@ -171,8 +170,8 @@ func look(r store.Reader, i *model.Instance, now time.Time) situation {
 	return s
 }
 
-// DueAt returns when Settle has something to do for an instance if nothing else
-// happens; zero is never. It may lie in the past.
+// DueAt returns the time at which Settle next has work to do for an instance if the state does not change. The time may
+// be in the past. Zero means never.
 func DueAt(r store.Reader, id string, now time.Time) time.Time {
 	i := store.Instances.Get(r, id)
 	if i == nil {
@@ -182,12 +181,12 @@ func DueAt(r store.Reader, id string, now time.Time) time.Time {
 	return due
 }
 
-// Settle does what an instance's state and its age call for, until there is nothing
-// more to do, and reports whether it did anything. DueAt says when to call it again.
+// Settle applies an instance's immediate and timed transitions until none is left, and reports whether it changed
+// anything. DueAt returns the time at which to call it again.
 func Settle(tx *store.Tx, id string) (changed bool, err error) { return SettleAt(tx, id, tx.Now()) }
 
-// SettleAt is Settle by the caller's clock. The state's own time never goes back: after a
-// server whose clock was ahead it is ahead for a while, too.
+// SettleAt is like Settle, but uses the caller's clock. The state's own time never goes backward, so it stays ahead for
+// a while after a leader whose clock was ahead.
 func SettleAt(tx *store.Tx, id string, now time.Time) (changed bool, err error) {
 	for {
 		if did, err := settleOnce(tx, id, now); err != nil || !did {
@@ -197,7 +196,7 @@ func SettleAt(tx *store.Tx, id string, now time.Time) (changed bool, err error) 
 	}
 }
 
-// settleOnce does the next thing, and reports whether there was one.
+// settleOnce applies the next transition, and reports whether there was one.
 func settleOnce(tx *store.Tx, id string, now time.Time) (changed bool, err error) {
 	i := store.Instances.Get(tx, id)
 	if i == nil {
@@ -250,7 +249,7 @@ func outcome(tx *store.Tx, i *model.Instance, d model.Desired, why model.Reason)
 	return model.Outcome{Epoch: i.Epoch, Desired: d, Reason: why, At: tx.Now()}
 }
 
-// shutdownOutcome is what a guest's own shutdown makes of its instance.
+// shutdownOutcome returns an instance's desired state after its guest has shut itself down.
 func shutdownOutcome(i *model.Instance) model.Desired {
 	if i.ShutdownAction == "terminate" {
 		return model.WantTerminated
@@ -258,8 +257,8 @@ func shutdownOutcome(i *model.Instance) model.Desired {
 	return model.WantStopped
 }
 
-// failedOutcome is what a failed start makes of an instance: one that never ran is of
-// no use, one that did has data.
+// failedOutcome returns an instance's desired state after a failed start. An instance that never ran is terminated. An
+// instance that has run before has data, so it is only stopped.
 func failedOutcome(s situation) model.Desired {
 	if s.b == nil || s.b.IsFirst() {
 		return model.WantTerminated
@@ -267,8 +266,8 @@ func failedOutcome(s situation) model.Desired {
 	return model.WantStopped
 }
 
-// fault is the reason for an end that nobody asked for, in the words of the host if
-// it had any.
+// fault returns the state reason for an end that nobody requested. It uses the host's code and message if the host gave
+// any.
 func fault(host model.Reason, otherwise string) model.Reason {
 	code, message := host.Code, host.Message
 	if code == "" {
@@ -287,15 +286,14 @@ func timeoutText(b *model.Boot) string {
 	return fmt.Sprintf("host %s did not start the guest within %v (last phase: %s)", b.Host, LaunchLimit, b.Phase)
 }
 
-// remove deletes the rows of a terminated instance. Its reservation goes with the last
-// of its instances.
+// remove deletes the rows of a terminated instance. A reservation is deleted together with its last instance.
 func remove(tx *store.Tx, i *model.Instance) error {
-	for b := range store.Boots.By(tx, "instance", i.ID) {
+	for b := range store.BootsByInstance.All(tx, i.ID) {
 		if err := store.Boots.Delete(tx, b.ID); err != nil {
 			return err
 		}
 	}
-	for t := range store.RootTasks.By(tx, "instance", i.ID) {
+	for t := range store.RootTasksByInstance.All(tx, i.ID) {
 		if err := store.RootTasks.Delete(tx, t.ID); err != nil {
 			return err
 		}
@@ -308,7 +306,7 @@ func remove(tx *store.Tx, i *model.Instance) error {
 	if err := store.Instances.Delete(tx, i.ID); err != nil {
 		return err
 	}
-	for range store.Instances.By(tx, "reservation", i.ReservationID) {
+	for range store.InstancesByReservation.All(tx, i.ReservationID) {
 		return nil
 	}
 	return store.Reservations.Delete(tx, i.ReservationID)

@@ -8,33 +8,33 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// What a host may say of a volume's file.
+// The states of a volume's file that a host can report.
 const (
 	VolumeCreated = "created"
 	VolumeDeleted = "deleted"
-	VolumeFailed  = "failed" // it could not be made; the message says why
+	VolumeFailed  = "failed" // the file could not be created; the message says why
 )
 
-// VolumeReport is what a host says of a volume's file. It is absolute, as a BootReport is.
+// VolumeReport is a host's report about a volume's file. Like a BootReport, it is a complete status and not a delta.
 type VolumeReport struct {
 	ID       string
 	State    string
 	Message  string
-	SizeGiB  int    // that the file has, as its guest sees it; 0 is not said
-	Arrived  int64  // the last move by which the file came to this host
+	SizeGiB  int    // the file's size as its guest sees it; 0 if not reported
+	Arrived  int64  // the number of the last move that brought the file to this host
 	Impaired string // what is wrong with the volume now, empty if nothing
-	Loading  bool   // the file lacks something of the snapshot that the volume begins as
-	Loaded   int    // percent, while it does
-	Missing  bool   // the host does not find the file
+	Loading  bool   // the file does not yet have all data of the volume's source snapshot
+	Loaded   int    // the percentage loaded, while Loading is set
+	Missing  bool   // the host cannot find the file
 }
 
-// ReportVolume takes a host's report of a volume. A volume that could not be made fails the boot
-// that needs it; where its guest runs already the volume says what is wrong, and the host goes on
-// trying. Reports of volumes without a row are passed over: the host learns from its assignments
-// that they are orphans.
+// ReportVolume applies a host's report about a volume. A volume that could not be created fails the boot that needs it.
+// If the guest is already running, the volume records the fault and the host keeps trying. Reports about volumes
+// without a row are ignored, because the host learns from its assignments that they are orphans.
 func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	v := store.Volumes.Get(tx, r.ID)
 	switch {
@@ -57,7 +57,7 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 		next.Fault = clip(r.Message)
 	case arrives && r.Arrived == v.Moves:
 		next.From, next.Leftovers = "", append(slices.Clone(v.Leftovers), v.From)
-	case arrives: // it is on its way
+	case arrives: // the copy is in progress
 	case v.State == model.VolumeCreating:
 		next.State = model.VolumeInUse
 	case v.Restore != "" && r.Impaired != "": // a fetch that failed has left no file, and the host must still make one
@@ -82,7 +82,8 @@ func ReportVolume(tx *store.Tx, host string, r VolumeReport) error {
 	return bringVolumes(tx, i.ID, Boot(tx, i).Host)
 }
 
-// fileMissing notes that the host which should have a volume's data does not find it. A copy from that host is given up.
+// fileMissing records that the host that should have a volume's data cannot find the file. A copy from that host is
+// abandoned.
 func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	if v.State == model.VolumeDeleting || !copies.Written(tx, v) { // the report is from before a restore
 		return nil
@@ -91,7 +92,7 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 		return nil
 	}
 	next := *v
-	next.Fault, next.Missing = clip(message), tx.Knows(13)
+	next.Fault, next.Missing = clip(message), tx.Knows(schema.Copies)
 	if v.From == "" {
 		return putVolume(tx, v, &next)
 	}
@@ -104,8 +105,8 @@ func fileMissing(tx *store.Tx, v *model.Volume, message string) error {
 	return err
 }
 
-// begins reports whether an instance has never run: what its host made for it may be made again on
-// another.
+// begins reports whether an instance has never run, so that the files that its host created for it may be created again
+// on another host.
 func begins(r store.Reader, instance string) bool {
 	i := store.Instances.Get(r, instance)
 	if i == nil {
@@ -115,7 +116,8 @@ func begins(r store.Reader, instance string) bool {
 	return b.IsFirst() && b != nil && b.Phase < model.PhaseRunning
 }
 
-// fileDeleted notes that a host has nothing of a volume any more. The row goes with the last file.
+// fileDeleted records that a host no longer has a file of a volume. The row of a deleted volume is removed with its
+// last file.
 func fileDeleted(tx *store.Tx, v *model.Volume, host string) error {
 	next := *v
 	next.Leftovers = slices.DeleteFunc(slices.Clone(v.Leftovers), func(h string) bool { return h == host })
@@ -128,7 +130,7 @@ func fileDeleted(tx *store.Tx, v *model.Volume, host string) error {
 	return putVolume(tx, v, &next)
 }
 
-// putVolume writes a volume's row if it is another.
+// putVolume writes a volume's row if it has changed.
 func putVolume(tx *store.Tx, old, next *model.Volume) error {
 	if reflect.DeepEqual(old, next) {
 		return nil
@@ -136,7 +138,8 @@ func putVolume(tx *store.Tx, old, next *model.Volume) error {
 	return store.Volumes.Put(tx, next)
 }
 
-// failBoot notes on a boot that has not run why it cannot, and reports whether there is one.
+// failBoot records a volume's error on the boot of its instance if that boot has not run yet, and reports whether it
+// did.
 func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	i := store.Instances.Get(tx, v.Instance)
 	if i == nil {
@@ -159,19 +162,19 @@ func failBoot(tx *store.Tx, v *model.Volume, message string) (bool, error) {
 	return true, err
 }
 
-// volumesOf returns an instance's volumes, for who changes them.
+// volumesOf returns an instance's volumes as a slice, so that the caller can change them while iterating.
 func volumesOf(r store.Reader, instance string) []*model.Volume {
-	return slices.Collect(store.Volumes.By(r, "instance", instance))
+	return slices.Collect(store.VolumesByInstance.All(r, instance))
 }
 
-// DataVolumes returns the volumes that an instance has besides its root, by device.
+// DataVolumes returns an instance's volumes other than the root volume, sorted by device name.
 func DataVolumes(r store.Reader, i *model.Instance) []*model.Volume {
 	out := slices.DeleteFunc(volumesOf(r, i.ID), func(v *model.Volume) bool { return v.ID == i.RootVolume || v.State == model.VolumeDeleting })
 	slices.SortFunc(out, func(a, b *model.Volume) int { return cmp.Or(cmp.Compare(a.Device, b.Device), cmp.Compare(a.ID, b.ID)) })
 	return out
 }
 
-// volumesRun notes that the guest of an instance runs with its volumes.
+// volumesRun records that the guest of an instance is running with its volumes.
 func volumesRun(tx *store.Tx, instance string) error {
 	for _, v := range volumesOf(tx, instance) {
 		next := *v
@@ -186,8 +189,7 @@ func volumesRun(tx *store.Tx, instance string) error {
 	return nil
 }
 
-// dropVolumes ends what a terminated instance has of volumes: they are deleted, or
-// kept without it.
+// dropVolumes deletes or detaches the volumes of a terminated instance, according to DeleteOnTermination.
 func dropVolumes(tx *store.Tx, i *model.Instance) error {
 	for _, v := range volumesOf(tx, i.ID) {
 		var err error
@@ -203,7 +205,7 @@ func dropVolumes(tx *store.Tx, i *model.Instance) error {
 	return nil
 }
 
-// deleteVolume has the hosts remove what they have of a volume.
+// deleteVolume has the hosts delete their files of a volume.
 func deleteVolume(tx *store.Tx, v *model.Volume) error {
 	if len(v.Hosts()) == 0 {
 		return store.Volumes.Delete(tx, v.ID)

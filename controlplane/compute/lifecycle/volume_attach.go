@@ -5,24 +5,25 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// CreateVolume writes a new volume. It is available at once: an empty one has no host and no
-// file before its first guest.
+// CreateVolume stores a new volume, which is available immediately. An empty volume has no host and no file until a
+// guest first uses it.
 func CreateVolume(tx *store.Tx, v model.Volume) (*model.Volume, error) {
 	v.State, v.Created, v.Loading = model.VolumeAvailable, tx.Now(), loads(tx, &v)
 	return &v, store.Volumes.Put(tx, &v)
 }
 
-// loads reports whether a new volume needs its snapshot until its host says otherwise. What an image's file has does not come from
-// a repository.
+// loads reports whether a new volume depends on its snapshot until its host reports it as loaded. A volume that is
+// based on an image's file does not load from a repository.
 func loads(tx *store.Tx, v *model.Volume) bool {
-	return tx.Knows(3) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
+	return tx.Knows(schema.LazyVolumes) && v.ImageDigest == "" && store.Snapshots.Get(tx, v.SnapshotID) != nil
 }
 
-// LaunchVolume writes a volume that is made with the first boot of its instance.
+// LaunchVolume stores a volume that is created during the first boot of its instance.
 func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
 	v.State, v.Created, v.Attached, v.Loading = model.VolumeCreating, tx.Now(), tx.Now(), loads(tx, &v)
 	if !root {
@@ -31,7 +32,7 @@ func LaunchVolume(tx *store.Tx, v model.Volume, root bool) error {
 	return store.Volumes.Put(tx, &v)
 }
 
-// DeleteVolume removes a volume that no instance has.
+// DeleteVolume deletes a volume that is not attached to an instance.
 func DeleteVolume(tx *store.Tx, v *model.Volume) error {
 	if v.Instance != "" || v.State == model.VolumeDeleting {
 		return nil
@@ -47,8 +48,8 @@ func DiscardUnused(tx *store.Tx, v *model.Volume) error {
 	return deleteVolume(tx, v)
 }
 
-// AttachVolume gives an instance a volume that is available. Where there is a guest it gets the
-// disk now; else the next one has it from its start. The caller has asked CanBring.
+// AttachVolume attaches an available volume to an instance. If the instance has a guest, the disk is hot-plugged.
+// Otherwise the next guest has the disk from its start. The caller must have checked CanBring.
 func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device string) (*model.Volume, error) {
 	next := *v
 	next.State, next.Instance, next.Device = model.VolumeInUse, i.ID, device
@@ -78,8 +79,8 @@ func AttachVolume(tx *store.Tx, v *model.Volume, i *model.Instance, device strin
 	return &next, nil
 }
 
-// DetachVolume asks the guest for a disk, or takes it from an instance without one. Asked for
-// again, it can only become more urgent.
+// DetachVolume requests that a volume be detached from its guest. If the instance has no guest, the volume is detached
+// immediately. A repeated request can only escalate to a forced detachment.
 func DetachVolume(tx *store.Tx, v *model.Volume, force bool) error {
 	switch {
 	case v.Instance == "" || v.Leaving == model.LeaveForced || v.Leaving == model.LeaveAsked && !force:
@@ -115,17 +116,17 @@ func volumeDetached(tx *store.Tx, v *model.Volume) error {
 	return store.Volumes.Put(tx, next)
 }
 
-// freeVolume is a volume without its attachment.
+// freeVolume returns a copy of a volume without its attachment.
 func freeVolume(tx *store.Tx, v *model.Volume) *model.Volume {
 	next := *v
 	next.Detached = tx.Now()
 	next.State, next.Instance, next.Device, next.DeleteOnTermination = model.VolumeAvailable, "", "", false
-	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots tell no more
+	next.Made = v.Made || v.Attachment == "" && v.State != model.VolumeCreating // its boots no longer show this
 	next.Attachment, next.Arriving, next.Leaving, next.Hotplugged = "", false, model.LeaveNot, false
 	return &next
 }
 
-// reportVolumeAttachment takes a host's word on the attachment of a disk.
+// reportVolumeAttachment applies a host's report about the attachment of a volume.
 func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
 	switch {
 	case gone && v.Leaving != model.LeaveNot:
@@ -138,8 +139,8 @@ func reportVolumeAttachment(tx *store.Tx, v *model.Volume, gone bool) error {
 	return nil
 }
 
-// CanReach reports whether a volume's file is where guests of a host can have it, or can be made
-// there. Hosts with the same storage have the same files.
+// CanReach reports whether a host can use a volume without copying it: the host can access the volume's file, or can
+// create the file. Hosts that share storage have the same files.
 func CanReach(r store.Reader, v *model.Volume, host string) bool {
 	switch {
 	case v.Host == host || sameStorage(r, v.Host, host):
@@ -151,11 +152,10 @@ func CanReach(r store.Reader, v *model.Volume, host string) bool {
 	return s == nil || v.ImageDigest != "" || CanRead(r, s, store.Hosts.Get(r, host))
 }
 
-// written reports whether a volume may have something on it.
+// written reports whether a volume may contain data.
 func written(v *model.Volume) bool { return v.Made || v.Attachment == "" && v.Instance != "" }
 
-// CanBring reports whether a volume can be had on a host, if need be after its file was copied
-// there.
+// CanBring reports whether a host can use a volume, if necessary after copying the volume's file.
 func CanBring(r store.Reader, v *model.Volume, host string) bool {
 	if CanReach(r, v, host) {
 		return true
@@ -180,8 +180,8 @@ func sameStorage(r store.Reader, one, other string) bool {
 	return a != nil && b != nil && a.Storage != "" && a.Storage == b.Storage
 }
 
-// bringVolumes has an instance's volumes come to the host of its guest. One that is on its way
-// already arrives first: then this is called again.
+// bringVolumes moves an instance's volumes to the host of its guest. A volume that is already being copied must finish
+// that copy first, and then bringVolumes is called again.
 func bringVolumes(tx *store.Tx, instance, host string) error {
 	for _, v := range volumesOf(tx, instance) {
 		if err := bringVolume(tx, v, host); err != nil {
@@ -191,7 +191,7 @@ func bringVolumes(tx *store.Tx, instance, host string) error {
 	return nil
 }
 
-// bringVolume has a volume come to a host, if it can.
+// bringVolume moves a volume to a host, if possible.
 func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 	next := *v
 	switch {
@@ -199,7 +199,7 @@ func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 		return nil
 	case CanReach(tx, v, host) || v.Host == "": // the host says why if it cannot read the snapshot
 		if next.Host = host; v.Host != "" && v.Host != host && !sameStorage(tx, v.Host, host) {
-			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // it may just have been made there
+			next.Leftovers = append(slices.Clone(v.Leftovers), v.Host) // that host may have just created the file
 		}
 		if err := handOver(tx, v, host); err != nil {
 			return err
@@ -211,10 +211,11 @@ func bringVolume(tx *store.Tx, v *model.Volume, host string) error {
 	return putVolume(tx, v, &next)
 }
 
-// HostsToStart returns on which hosts a stopped instance can start, those to be tried first coming
-// first: where all of its volumes are; where the largest is; and where all can be brought. Nil is any host.
+// HostsToStart returns the sets of hosts on which a stopped instance can start, in order of preference: the hosts that
+// have all of its volumes, the hosts that have its largest volume, and the hosts to which all volumes can be copied. A
+// nil set means any host.
 func HostsToStart(r store.Reader, i *model.Instance) [][]string {
-	var with []*model.Volume // that have a file, or need a snapshot
+	var with []*model.Volume // the volumes that have a file or need a snapshot
 	for _, v := range volumesOf(r, i.ID) {
 		if (v.Host != "" || v.Loading) && v.State != model.VolumeDeleting {
 			with = append(with, v)
@@ -225,7 +226,7 @@ func HostsToStart(r store.Reader, i *model.Instance) [][]string {
 	}
 	largest := slices.MaxFunc(with, func(a, b *model.Volume) int { return cmp.Compare(a.SizeGiB, b.SizeGiB) })
 	all, near, can := []string{}, []string{}, []string{}
-	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
 		lacks := func(have func(store.Reader, *model.Volume, string) bool) bool {
 			return slices.ContainsFunc(with, func(v *model.Volume) bool { return !have(r, v, h.ID) })
 		}
@@ -243,9 +244,9 @@ func HostsToStart(r store.Reader, i *model.Instance) [][]string {
 	return [][]string{all, near, can}
 }
 
-// keepsVolumes reports whether a volume of an instance stays when that is terminated.
+// keepsVolumes reports whether any volume of an instance is kept when the instance is terminated.
 func keepsVolumes(r store.Reader, instance string) bool {
-	for v := range store.Volumes.By(r, "instance", instance) {
+	for v := range store.VolumesByInstance.All(r, instance) {
 		if !v.DeleteOnTermination {
 			return true
 		}
@@ -253,14 +254,14 @@ func keepsVolumes(r store.Reader, instance string) bool {
 	return false
 }
 
-// changesDisks reports whether a guest is about to get or lose a disk.
+// changesDisks reports whether a volume of an instance is being attached or detached.
 func changesDisks(r store.Reader, instance string) bool {
 	return slices.ContainsFunc(volumesOf(r, instance), func(v *model.Volume) bool { return v.Arriving || v.Leaving != model.LeaveNot })
 }
 
-// loadsVolume returns a volume of an instance that is not all on its host yet, or nil.
+// loadsVolume returns a volume of an instance that is still loading from its snapshot, or nil.
 func loadsVolume(r store.Reader, instance string) *model.Volume {
-	for v := range store.Volumes.By(r, "instance", instance) {
+	for v := range store.VolumesByInstance.All(r, instance) {
 		if v.Loading {
 			return v
 		}

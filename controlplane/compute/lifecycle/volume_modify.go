@@ -7,9 +7,9 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// ModifyVolume writes what a volume is to be from now on; next has its new shape. Rates are its
-// host's next update. A size takes until the guest sees it; without a guest the file grows before
-// the next one begins, and nobody has to wait for that.
+// ModifyVolume stores next, which has a volume's new size, type and rates. New rates take effect with the host's next
+// update. A resize is in progress until the guest sees the new size. Without a guest, the modification completes
+// immediately, and the file grows before the next guest starts.
 func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume) (*model.Volume, error) {
 	next.Change = model.VolumeChange{From: v.Shape(), To: next.Shape(), Begun: tx.Now()}
 	if next.SizeGiB == v.SizeGiB || v.Instance == "" || !inGuest(tx, v.Instance) {
@@ -18,7 +18,7 @@ func ModifyVolume(tx *store.Tx, v *model.Volume, next model.Volume) (*model.Volu
 	return &next, store.Volumes.Put(tx, &next)
 }
 
-// changeDone ends a change that waited for a guest which is gone.
+// changeDone completes a volume modification that was waiting for a guest that has ended.
 func changeDone(v *model.Volume, now time.Time) {
 	if v.Change.Running() {
 		v.Change.Ended = now

@@ -32,7 +32,7 @@ func HasValidationRecord(r store.Reader, account, domain string) bool {
 // challenges returns the TXT records of the open ACME challenges at a name, or nil.
 func challenges(r store.Reader, name string) *zone.Set {
 	var data [][]byte
-	for c := range store.DNSChallenges.By(r, "name", name) {
+	for c := range store.DNSChallengesByName.All(r, name) {
 		data = append(data, append([]byte{byte(len(c.Value))}, c.Value...)) // a value is a digest of 43 characters
 	}
 	if data == nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/net/zone"
 )
@@ -18,7 +19,7 @@ const maxFormerDomains = 8
 // SetDomain records the operator's domain, or "" for none. Names in the previous domain keep resolving.
 func SetDomain(tx *store.Tx, domain string) error {
 	was := store.CloudDomain(tx)
-	if was == nil && domain == "" || was != nil && was.Domain == domain || !tx.Knows(11) {
+	if was == nil && domain == "" || was != nil && was.Domain == domain || !tx.Knows(schema.DNS) {
 		return nil
 	}
 	former := slices.DeleteFunc(slices.Clone(was.All()), func(d string) bool { return d == domain })
@@ -31,7 +32,7 @@ func cloudAddresses(r store.Reader, name string) (addresses []netip.Addr, exists
 	if !strings.HasSuffix(standard, "."+model.AmazonDomain) {
 		return nil, false
 	}
-	if b := store.LoadBalancers.First(r, "dns", strings.TrimPrefix(standard, "dualstack.")); b != nil {
+	if b := store.LoadBalancersByDNS.First(r, strings.TrimPrefix(standard, "dualstack.")); b != nil {
 		return balancerAddresses(r, b, false), true
 	}
 	label, _, _ := strings.Cut(strings.TrimPrefix(standard, "ec2-"), ".")
@@ -39,7 +40,7 @@ func cloudAddresses(r store.Reader, name string) (addresses []netip.Addr, exists
 	if err != nil {
 		return nil, false
 	}
-	eni := store.Interfaces.First(r, "public", address.String())
+	eni := store.InterfacesByPublic.First(r, address.String())
 	if eni == nil || model.PublicHostname(address, eni.Region) != standard {
 		return nil, false
 	}

@@ -71,7 +71,7 @@ func Resolve(r store.Reader, row *model.RecordSet) *zone.Set {
 // Balancer returns the load balancer with a DNS name in any of the cloud's domains, or nil. The name is in lower case, and
 // may have a final dot.
 func Balancer(r store.Reader, name string) *model.LoadBalancer {
-	return store.LoadBalancers.First(r, "dns", store.CloudDomain(r).Standard(strings.TrimSuffix(name, ".")))
+	return store.LoadBalancersByDNS.First(r, store.CloudDomain(r).Standard(strings.TrimSuffix(name, ".")))
 }
 
 // balancerAddresses returns the addresses at which clients outside its VPC reach a load balancer. Clients of a private
@@ -106,7 +106,7 @@ func addressData(addresses []netip.Addr, qtype uint16) (out [][]byte) {
 // without targets is unhealthy.
 func balancerHealthy(r store.Reader, b *model.LoadBalancer) bool {
 	return !slices.ContainsFunc(balancing.GroupsOf(r, b.ID), func(g *model.TargetGroup) bool {
-		for t := range store.Targets.By(r, "group", g.ID) {
+		for t := range store.TargetsByGroup.All(r, g.ID) {
 			if state := balancing.Of(r, t).State; state == balancing.Healthy || state == balancing.Unavailable {
 				return false
 			}

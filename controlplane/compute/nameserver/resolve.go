@@ -45,7 +45,7 @@ func Addresses(r store.Reader, v *model.VPC, name string, qtype uint16) (address
 
 // privateIn returns the private address behind a public address if that is in the VPC, and else the address itself.
 func privateIn(r store.Reader, vpc string, public netip.Addr) netip.Addr {
-	eni := store.Interfaces.First(r, "public", public.String())
+	eni := store.InterfacesByPublic.First(r, public.String())
 	if eni == nil || eni.VPC != vpc {
 		return public
 	}

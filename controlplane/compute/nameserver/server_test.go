@@ -41,7 +41,7 @@ func cloud(t testing.TB) (*store.Memory, *nameserver.Server) {
 		return errors.Join(nameserver.SetDomain(tx, "old.test"), nameserver.SetDomain(tx, "cloud.test"),
 			store.LoadBalancers.Put(tx, &model.LoadBalancer{ID: balancer, Owned: owner, Name: "web", Type: model.BalancerNetwork, VPC: "vpc-1", DualStack: true}),
 			store.Hosts.Put(tx, &model.Host{ID: "host-1", Edge: model.HostEdge{IPv6: model.HostIPv6{Mode: model.IPv6OutsideRouted}}}),
-			store.BalancerNodes.Put(tx, &model.NATGateway{ID: "node-1", Balancer: balancer, Interface: "eni-1", Host: "host-1", State: model.NATAvailable}),
+			store.BalancerNodes.Put(tx, &model.NetworkNode{ID: "node-1", Balancer: balancer, Interface: "eni-1", Host: "host-1", State: model.NATAvailable}),
 			store.Interfaces.Put(tx, &model.Interface{
 				ID: "eni-1", Owned: owner, VPC: "vpc-1", PrivateIP: netip.MustParseAddr("10.0.0.9"), PublicIP: netip.MustParseAddr("198.19.0.9"),
 				IPv6: []model.IPv6Address{{IP: netip.MustParseAddr("2001:db8::9")}},

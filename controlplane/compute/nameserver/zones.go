@@ -28,7 +28,7 @@ type node struct {
 }
 
 func readNode(r store.Reader, z *model.HostedZone, name string) (n node) {
-	for row := range store.RecordSets.By(r, "name", store.Key(z.ID, name)) {
+	for row := range store.RecordSetsByName.All(r, store.Key(z.ID, name)) {
 		n.sets = append(n.sets, Resolve(r, row))
 		n.derived = n.derived || row.HealthCheck != "" || row.Alias.Zone == model.BalancerHostedZone
 	}
@@ -41,7 +41,7 @@ func readNode(r store.Reader, z *model.HostedZone, name string) (n node) {
 	if n.exists = len(n.sets) > 0; n.exists {
 		return n
 	}
-	for range store.RecordSets.Prefix(r, "id", z.ID+"\x1f"+model.ReversedName(name)) { // see model.RecordSetID
+	for range store.RecordSets.Prefix(r, z.ID+"\x1f"+model.ReversedName(name)) { // see model.RecordSetID
 		n.exists = true
 		break
 	}
@@ -59,7 +59,7 @@ func PublicZone(r store.Reader, name string) (found *model.HostedZone) {
 		if reversed[end] != '.' {
 			continue
 		}
-		z := store.HostedZones.First(r, "public", reversed[:end+1])
+		z := store.HostedZonesByPublic.First(r, reversed[:end+1])
 		if z != nil && (found == nil || z.Account == found.Account || z.Created.Before(found.Created) || delegates(r, found, z.Name)) {
 			found = z
 		}
@@ -75,8 +75,8 @@ func delegates(r store.Reader, parent *model.HostedZone, name string) bool {
 // ZonesOf returns the zones that a VPC's resolver answers from: its private zones, and the public zones of its account.
 // Other accounts' public zones are left to the host's resolvers, because anybody can create a zone with any name.
 func ZonesOf(r store.Reader, v *model.VPC) []*model.HostedZone {
-	out := slices.Collect(store.HostedZones.By(r, "vpc", v.ID))
-	for z := range store.HostedZones.By(r, "account", v.Account) {
+	out := slices.Collect(store.HostedZonesByVPC.All(r, v.ID))
+	for z := range store.HostedZonesByAccount.All(r, v.Account) {
 		if !z.Private {
 			out = append(out, z)
 		}

@@ -6,11 +6,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
-
-// firstAdopted is the first schema with model.Account.QuotaSchema.
-const firstAdopted = 15
 
 // AdoptLoop puts the quotas of a new release in force for existing accounts, once the upgrade is finished.
 func AdoptLoop(limits *Limits, regions []string) reconcile.Loop {
@@ -19,7 +17,7 @@ func AdoptLoop(limits *Limits, regions []string) reconcile.Loop {
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
 				for a := range store.Accounts.List(v) {
-					if v.Knows(firstAdopted) && a.Limited && a.QuotaSchema < v.Schema() && !yield(a.ID) {
+					if v.Knows(schema.AdoptedQuotas) && a.Limited && a.QuotaSchema < v.Schema() && !yield(a.ID) {
 						return
 					}
 				}
@@ -44,7 +42,7 @@ func (l *Limits) Adopt(tx *store.Tx, account string, regions []string) error {
 	before := tx.Savepoint()
 	for i := range l.All {
 		q := &l.All[i]
-		if q.Since <= was.QuotaSchema || !tx.Knows(q.Since) {
+		if q.Since.Number() <= was.QuotaSchema || !tx.Knows(q.Since) {
 			continue
 		}
 		known, err := l.adopt(tx, account, regions, q)

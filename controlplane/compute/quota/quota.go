@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -25,8 +26,8 @@ type Quota struct {
 	// Per is how many of what is counted are one of what Service Quotas shows: 1024 GiB are a
 	// TiB. 0 is 1.
 	Per int
-	// Since is the schema that introduced a Capacity quota, if accounts could already use more by then. See Adopt.
-	Since int
+	// Since is the feature that introduced a Capacity quota, if accounts could already use more by then. See Adopt.
+	Since schema.Feature
 	// Used returns what an account uses, or false if that is not known yet. It is required with Since.
 	Used func(r store.Reader, account, region string) (int, bool)
 	// Global says that the quota counts all regions, and is set in the first one.
@@ -94,7 +95,7 @@ func (l *Limits) Of(r store.Reader, account, region string, q *Quota) int {
 		return row.Limit
 	}
 	if q.Capacity {
-		if a := store.Accounts.Get(r, account); a == nil || !a.Limited || a.QuotaSchema < q.Since {
+		if a := store.Accounts.Get(r, account); a == nil || !a.Limited || a.QuotaSchema < q.Since.Number() {
 			return Unlimited
 		}
 	}

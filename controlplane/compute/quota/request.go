@@ -20,7 +20,7 @@ const keptRequests = 20
 
 // Open returns an account's pending request of a quota, or nil.
 func Open(r store.Reader, account, region, name string) *model.QuotaRequest {
-	for row := range store.QuotaRequests.By(r, "quota", store.Key(account, region, name)) {
+	for row := range store.QuotaRequestsByQuota.All(r, store.Key(account, region, name)) {
 		if row.Status == Pending {
 			return row
 		}
@@ -30,7 +30,7 @@ func Open(r store.Reader, account, region, name string) *model.QuotaRequest {
 
 // Ask writes down a request, and forgets the oldest ones of the same quota.
 func Ask(tx *store.Tx, row *model.QuotaRequest) error {
-	all := slices.Collect(store.QuotaRequests.By(tx, "quota", store.Key(row.Account, row.Region, row.Name)))
+	all := slices.Collect(store.QuotaRequestsByQuota.All(tx, store.Key(row.Account, row.Region, row.Name)))
 	slices.SortFunc(all, func(a, b *model.QuotaRequest) int { return a.Created.Compare(b.Created) })
 	for ; len(all) >= keptRequests; all = all[1:] {
 		if err := store.QuotaRequests.Delete(tx, all[0].ID); err != nil {

@@ -20,7 +20,7 @@ func vpnEnd(r store.Reader, id string) (end, string) {
 		return end{}, "NO_SOURCE_OR_DESTINATION"
 	}
 	why := "UNASSOCIATED_COMPONENT"
-	for n := range store.ClientVPNNodes.By(r, "endpoint", id) {
+	for n := range store.ClientVPNNodesByEndpoint.All(r, id) {
 		eni := store.Interfaces.Get(r, n.Interface)
 		if eni == nil {
 			continue

@@ -21,10 +21,10 @@ type Alike struct {
 // AlikeIn groups the instances that an account has in a region, by their first interfaces. The largest groups come first.
 func AlikeIn(r store.Reader, account, region string) []Alike {
 	// Paths are walked in IPv6 only to and from IPv6-only subnets.
-	usesIPv6 := slices.ContainsFunc(slices.Collect(store.Subnets.By(r, "account", account)), (*model.Subnet).IPv6Only)
+	usesIPv6 := slices.ContainsFunc(slices.Collect(store.SubnetsByAccount.All(r, account)), (*model.Subnet).IPv6Only)
 	apart := dividers(r, account, usesIPv6)
 	by := map[string]*Alike{}
-	for i := range store.Interfaces.By(r, "account", account) {
+	for i := range store.InterfacesByAccount.All(r, account) {
 		if i.Region != region || i.Instance == "" || i.DeviceIndex != 0 {
 			continue
 		}
@@ -67,26 +67,26 @@ func AlikeIn(r store.Reader, account, region string) []Alike {
 // dividers are the blocks of an account's rules that hold some addresses of a subnet and not all.
 func dividers(r store.Reader, account string, usesIPv6 bool) map[string][]netip.Prefix {
 	named := map[netip.Prefix]bool{}
-	for rule := range store.SecurityRules.By(r, "account", account) {
+	for rule := range store.SecurityRulesByAccount.All(r, account) {
 		named[cmp.Or(rule.CIDR, rule.IPv6CIDR)] = true
 	}
-	for acl := range store.NetworkACLs.By(r, "account", account) {
+	for acl := range store.NetworkACLsByAccount.All(r, account) {
 		for _, e := range acl.Entries {
 			named[cmp.Or(e.CIDR, e.IPv6CIDR)] = true
 		}
 	}
-	for table := range store.RouteTables.By(r, "account", account) {
+	for table := range store.RouteTablesByAccount.All(r, account) {
 		for _, x := range table.Routes {
 			named[cmp.Or(x.Destination, x.IPv6Destination)] = true
 		}
 	}
-	for list := range store.PrefixLists.By(r, "account", account) {
+	for list := range store.PrefixListsByAccount.All(r, account) {
 		for _, e := range list.Entries {
 			named[e.CIDR] = true
 		}
 	}
 	out := map[string][]netip.Prefix{}
-	for subnet := range store.Subnets.By(r, "account", account) {
+	for subnet := range store.SubnetsByAccount.All(r, account) {
 		for p := range named {
 			if divides(p, subnet.CIDR) || usesIPv6 && divides(p, subnet.IPv6.CIDR) {
 				out[subnet.ID] = append(out[subnet.ID], p)

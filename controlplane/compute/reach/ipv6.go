@@ -43,7 +43,7 @@ func Owns(i *model.Interface, a netip.Addr) bool {
 func InterfaceAt(r store.Reader, s *model.Subnet, a netip.Addr) *model.Interface {
 	switch {
 	case s.CIDR.Contains(a):
-		return store.Interfaces.First(r, "address", store.Key(s.ID, a.String()))
+		return store.InterfacesByAddress.First(r, store.Key(s.ID, a.String()))
 	case s.IPv6.CIDR.Contains(a):
 		return store.InterfaceWithIPv6(r, a)
 	}
@@ -64,7 +64,7 @@ func ipv6AddressesOf(r store.Reader, of, other end, destination bool) []netip.Ad
 		return out
 	}
 	for _, g := range other.eni.Groups {
-		for rule := range store.SecurityRules.By(r, "group", g) {
+		for rule := range store.SecurityRulesByGroup.All(r, g) {
 			if rule.IPv6CIDR.Bits() > 0 && rule.Egress == destination && !rule.IPv6CIDR.Addr().IsPrivate() {
 				out = append(out, rule.IPv6CIDR.Addr())
 			}

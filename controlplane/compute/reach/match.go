@@ -76,7 +76,7 @@ func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote 
 	}
 	any := false
 	for _, g := range i.Groups {
-		for rule := range store.SecurityRules.By(w.r, "group", g) {
+		for rule := range store.SecurityRulesByGroup.All(w.r, g) {
 			if rule.Egress != egress || rule.IPv6Only() && !h.Destination.Is6() {
 				continue
 			}
@@ -98,13 +98,13 @@ func (w *walker) groups(i *model.Interface, h model.Header, egress bool, remote 
 // rules that name groups know its groups.
 func (w *walker) holder(vpc string, a netip.Addr) *model.Interface {
 	near := []string{vpc}
-	for p := range store.Peerings.By(w.r, "vpc", vpc) {
+	for p := range store.PeeringsByVPC.All(w.r, vpc) {
 		if p.State == model.PeeringActive {
 			near = append(near, p.Other(vpc).VPC)
 		}
 	}
 	for _, v := range near {
-		for subnet := range store.Subnets.By(w.r, "vpc", v) {
+		for subnet := range store.SubnetsByVPC.All(w.r, v) {
 			if i := InterfaceAt(w.r, subnet, a); i != nil {
 				return i
 			}

@@ -179,7 +179,7 @@ func addressesOf(r store.Reader, of, other end, destination bool) []netip.Addr {
 		return out
 	}
 	for _, g := range other.eni.Groups { // whom its rules name
-		for rule := range store.SecurityRules.By(r, "group", g) {
+		for rule := range store.SecurityRulesByGroup.All(r, g) {
 			if rule.CIDR.IsValid() && !rule.IPv6Only() && rule.Egress == destination && !rule.CIDR.Addr().IsPrivate() && rule.CIDR.Bits() > 0 {
 				out = append(out, rule.CIDR.Addr())
 			}
@@ -196,13 +196,13 @@ func openPorts(r store.Reader, from, to end, ipv6 bool) []int {
 			continue
 		}
 		for _, g := range e.eni.Groups {
-			for rule := range store.SecurityRules.By(r, "group", g) {
+			for rule := range store.SecurityRulesByGroup.All(r, g) {
 				if hasPorts(rule.Protocol) && (ipv6 || !rule.IPv6Only()) && !slices.Contains(out, rule.FromPort) {
 					out = append(out, rule.FromPort)
 				}
 			}
 		}
-		for acl := range store.NetworkACLs.By(r, "vpc", e.eni.VPC) {
+		for acl := range store.NetworkACLsByVPC.All(r, e.eni.VPC) {
 			for _, entry := range acl.Entries {
 				port := map[bool]int{true: entry.FromPort, false: entry.ToPort + 1}[entry.Allow]
 				if entry.IPv6Only() == ipv6 && entry.ToPort > 0 && port > 0 && port <= 65535 && !slices.Contains(out, port) {

@@ -96,7 +96,7 @@ func (n network) build() {
 	put(n, store.VPCs, model.VPC{ID: "vpc-1", Owned: owner, CIDR: cidr("10.1.0.0/16")})
 	put(n, store.VPCs, model.VPC{ID: "vpc-2", Owned: owner, CIDR: cidr("10.2.0.0/16")})
 	put(n, store.InternetGateways, model.InternetGateway{ID: "igw-1", Owned: owner, VPC: "vpc-1"})
-	put(n, store.NATGateways, model.NATGateway{ID: "nat-1", VPC: "vpc-1", Subnet: "subnet-nat", Interface: "eni-nat", State: model.NATAvailable})
+	put(n, store.NATGateways, model.NetworkNode{ID: "nat-1", VPC: "vpc-1", Subnet: "subnet-nat", Interface: "eni-nat", State: model.NATAvailable})
 	put(n, store.Peerings, model.Peering{
 		ID: "pcx-1", State: model.PeeringActive,
 		Requester: model.PeeringSide{Owned: owner, VPC: "vpc-1"}, Accepter: model.PeeringSide{Owned: owner, VPC: "vpc-2"},

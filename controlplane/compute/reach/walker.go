@@ -62,7 +62,7 @@ func (w *walker) enter(g *model.InternetGateway, h model.Header) bool {
 	if h.Destination.Is6() {
 		return w.enterIPv6(g, here)
 	}
-	i := store.Interfaces.First(w.r, "public", h.Destination.String())
+	i := store.InterfacesByPublic.First(w.r, h.Destination.String())
 	if i != nil && i.VPC == g.VPC && (i.Instance != "" || i.Kind != "") {
 		k := slices.IndexFunc(i.PrivateIPs(), func(a netip.Addr) bool { return publicOf(i, a) == h.Destination })
 		if h.Source.IsPrivate() {
@@ -183,7 +183,7 @@ func (w *walker) beyond(gate model.Hop) bool {
 		return w.to.gateway == nil || w.to.gateway.ID == gate.ID || w.stop("NO_POSSIBLE_DESTINATION", gate)
 	}
 	// The destination is an interface with a public address: the packet comes in again.
-	for g := range store.InternetGateways.By(w.r, "vpc", w.to.eni.VPC) {
+	for g := range store.InternetGatewaysByVPC.All(w.r, w.to.eni.VPC) {
 		return w.enter(g, gate.Header)
 	}
 	return w.stop("NO_POSSIBLE_DESTINATION", gate)
@@ -234,7 +234,7 @@ func (w *walker) arrive(vpc string, h model.Header, from *model.Subnet, origin *
 }
 
 func (w *walker) arriveVia(vpc string, h model.Header, from *model.Subnet, origin *model.Interface, via string) bool {
-	for subnet := range store.Subnets.By(w.r, "vpc", vpc) {
+	for subnet := range store.SubnetsByVPC.All(w.r, vpc) {
 		if i := InterfaceAt(w.r, subnet, h.Destination); i != nil && i.LAN == "" {
 			source := ""
 			if origin != nil && Owns(origin, h.Source) {
@@ -322,7 +322,7 @@ func (w *walker) back() bool {
 
 // routeFor returns the table of a subnet and its route for an address: the longest prefix.
 func routeFor(r store.Reader, subnet *model.Subnet, to netip.Addr) (table *model.RouteTable, best model.Route) {
-	for t := range store.RouteTables.By(r, "vpc", subnet.VPC) {
+	for t := range store.RouteTablesByVPC.All(r, subnet.VPC) {
 		if t.Subnets[subnet.ID] != "" || t.Main && table == nil {
 			table = t
 		}
@@ -357,7 +357,7 @@ func prefixesOf(r store.Reader, one netip.Prefix, list string) (out []netip.Pref
 // judgeACL finds the entry that decides on a packet at the border of a subnet.
 func judgeACL(r store.Reader, subnet *model.Subnet, h model.Header, egress bool) (model.Hop, bool) {
 	hop := model.Hop{Kind: model.HopACL, VPC: subnet.VPC, Subnet: subnet.ID, Egress: egress, Header: h}
-	for n := range store.NetworkACLs.By(r, "vpc", subnet.VPC) {
+	for n := range store.NetworkACLsByVPC.All(r, subnet.VPC) {
 		if n.Subnets[subnet.ID] == "" {
 			continue
 		}

@@ -92,7 +92,7 @@ func Moves(r store.Reader, now time.Time) []model.RebalanceMove {
 
 // MovesOf is Moves for one instance.
 func MovesOf(r store.Reader, instance string, now time.Time) []model.RebalanceMove {
-	return withOutcomes(r, store.RebalanceMoves.By(r, "instance", instance), now)
+	return withOutcomes(r, store.RebalanceMovesByInstance.All(r, instance), now)
 }
 
 func withOutcomes(r store.Reader, rows iter.Seq[*model.RebalanceMove], now time.Time) (out []model.RebalanceMove) {

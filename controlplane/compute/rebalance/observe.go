@@ -83,7 +83,7 @@ func refusalText(err error) string {
 // migratingHosts returns the sources and destinations of all migrations in progress.
 func migratingHosts(r store.Reader) map[string]bool {
 	hosts := map[string]bool{}
-	for b := range store.Boots.By(r, "waiting", "incoming") {
+	for b := range store.BootsByWaiting.All(r, "incoming") {
 		hosts[b.Host], hosts[b.Move.From] = true, true
 	}
 	return hosts

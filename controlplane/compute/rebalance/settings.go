@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -34,8 +35,8 @@ func Validate(s model.RebalanceSettings) error {
 
 // Configure stores the settings. Migrations that are in progress continue when rebalancing is turned off.
 func Configure(tx *store.Tx, s model.RebalanceSettings) error {
-	if !tx.Knows(10) {
-		return apierr.New("UnsupportedOperation", "rebalancing is available only after all servers have been upgraded; see `mica cluster upgrade`")
+	if !tx.Knows(schema.Rebalancing) {
+		return store.ErrUpgrading
 	}
 	if err := Validate(s); err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -23,7 +24,7 @@ import (
 
 // Begin drains a host, and has the loop move everything else. Uncordoning the host ends that.
 func Begin(tx *store.Tx, id string, policy scheduler.Policy) (lifecycle.Evacuated, error) {
-	if !tx.Knows(13) {
+	if !tx.Knows(schema.Copies) {
 		return lifecycle.Evacuated{}, store.ErrUpgrading
 	}
 	h := *store.Hosts.Get(tx, id)
@@ -54,7 +55,7 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 	if h.RetireProblem != "" {
 		s.Problems = append(s.Problems, h.RetireProblem)
 	}
-	for v := range store.Volumes.By(r, "host", h.ID) {
+	for v := range store.VolumesByHost.All(r, h.ID) {
 		if v.Host == h.ID || v.From == h.ID {
 			s.Volumes++
 		}
@@ -69,7 +70,7 @@ func StatusOf(r store.Reader, h *model.Host) Status {
 			s.Snapshots++
 		}
 	}
-	for x := range store.Snapshots.By(r, "busy", h.ID) {
+	for x := range store.SnapshotsByBusy.All(r, h.ID) {
 		if x.State == model.SnapshotPending { // another host can finish a deletion
 			s.Snapshots++
 		}
@@ -159,7 +160,7 @@ const copiesAtOnce = 2
 func (s *step) moveVolumes(tx *store.Tx) (refused, err error) {
 	var waiting []string
 	leaving := 0
-	for v := range store.Volumes.By(tx, "host", s.host) {
+	for v := range store.VolumesByHost.All(tx, s.host) {
 		if v.From == s.host {
 			leaving++
 		} else if v.Host == s.host && v.From == "" && v.State != model.VolumeDeleting {

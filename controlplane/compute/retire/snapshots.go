@@ -35,7 +35,7 @@ func (s *step) moveSnapshots(ctx context.Context, h *model.Host) error {
 
 // keptForAVolume reports whether a snapshot was deleted, but a volume has yet to read it.
 func keptForAVolume(r store.Reader, s *model.Snapshot) bool {
-	return s.State == model.SnapshotDeleted && store.Volumes.First(r, "loading", s.ID) != nil
+	return s.State == model.SnapshotDeleted && store.VolumesByLoading.First(r, s.ID) != nil
 }
 
 // moveLine copies a line, changes its rows, and only then deletes the originals.
@@ -101,19 +101,19 @@ func (s *step) remove(ctx context.Context, host, repository string, folders []st
 // lineIn returns the snapshots of a line that are in its first snapshot's repository, and whether the host is still using that
 // repository for a snapshot, an export or a volume.
 func lineIn(r store.Reader, first *model.Snapshot, host string) (ids []string, busy bool) {
-	for x := range store.Snapshots.By(r, "line", first.Line) {
+	for x := range store.SnapshotsByLine.All(r, first.Line) {
 		if x.Repository == first.Repository {
 			ids = append(ids, x.ID)
 		}
 	}
 
-	for x := range store.Snapshots.By(r, "busy", host) {
+	for x := range store.SnapshotsByBusy.All(r, host) {
 		busy = busy || x.State == model.SnapshotPending
 	}
 	for t := range store.ImageTasks.List(r) {
 		busy = busy || t.Exports() && t.Host == host
 	}
-	for v := range store.Volumes.By(r, "host", host) {
+	for v := range store.VolumesByHost.All(r, host) {
 		busy = busy || v.Loading && v.Holder() == host
 	}
 	return ids, busy

@@ -12,11 +12,9 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/activity"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
-
-// Schema is the first schema whose servers all enforce the limits.
-const Schema = 12
 
 // Loop returns the control loop that enforces the limits. Its keys are the instances that have a limit. It keeps nothing in
 // memory, so a new leader continues where the old one stopped. If metrics is nil, no instance is idle.
@@ -26,12 +24,12 @@ func Loop(metrics metric.Reader) reconcile.Loop {
 }
 
 func runningIn(r store.Reader, account string) iter.Seq[*model.Instance] {
-	return store.Instances.Prefix(r, "running", store.Key(account, ""))
+	return store.InstancesByRunning.Prefix(r, store.Key(account, ""))
 }
 
 func limited(v store.View) iter.Seq[string] {
 	ids := map[string]bool{}
-	for i := range store.Instances.Prefix(v, "run_limit", "") {
+	for i := range store.InstancesByRunLimit.Prefix(v, "") {
 		ids[i.ID] = true
 	}
 	for row := range store.RunLimits.List(v) {
@@ -59,7 +57,7 @@ type enforcer struct{ metrics metric.Reader }
 func (e enforcer) do(ctx context.Context, db store.DB, id string, now time.Time) (wait time.Duration, err error) {
 	v := db.Stale()
 	i := store.Instances.Get(v, id)
-	if i == nil || !v.Knows(Schema) {
+	if i == nil || !v.Knows(schema.RunLimits) {
 		return 0, nil
 	}
 	r, b := rulesOf(i, OfAccount(v, i.Account)), lifecycle.Boot(v, i)

@@ -9,15 +9,13 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 func TestLimitsWaitForTheUpgrade(t *testing.T) {
-	c, replica := servicetest.NewCaller(t, "ec2"), store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: runlimit.Schema - 1, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.DB = store.MemoryOf(replica)
+	c := servicetest.NewCaller(t, "ec2")
+	c.DB = store.NewMemoryAt(schema.RunLimits.Number() - 1)
 	i := &model.Instance{
 		ID: "i-0123456789abcdef0", Owned: model.Owned{Account: servicetest.Account, Region: servicetest.Region},
 		Desired: model.WantRunning, Tags: model.Tags{model.TagExpiresAt: "2001-01-01", model.TagExpiryAction: "terminate"},

@@ -9,7 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// The bounds of a search through an index: ADR 0090 says why they cost nothing.
+// The bounds of a search through an index: DESIGN.md explains why a refusal is still exact.
 const (
 	ahead    = 8    // untouched hosts in hand before one is chosen
 	enough   = 2048 // hosts looked at, after which as many boots as are placed will do

@@ -22,7 +22,7 @@ func awaited(r store.Reader, s model.TunnelEncryption) (hosts []*model.Host) {
 }
 
 func hasGuests(r store.Reader, h *model.Host) bool {
-	for b := range store.Boots.By(r, "host", h.ID) {
+	for b := range store.BootsByHost.All(r, h.ID) {
 		if b.Phase < model.PhaseReleased {
 			return true
 		}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -45,8 +46,8 @@ type Request struct {
 
 // Configure stores a request, and takes the first step towards it.
 func Configure(tx *store.Tx, r Request) error {
-	if !tx.Knows(11) {
-		return apierr.New("UnsupportedOperation", "tunnels can be encrypted only after all servers have been upgraded; see `mica cluster upgrade`")
+	if !tx.Knows(schema.EncryptedTunnels) {
+		return store.ErrUpgrading
 	}
 	s := Settings(tx)
 	if r.Enabled != nil {

@@ -42,7 +42,7 @@ func Put(tx *store.Tx, a model.Alarm) error {
 	if old != nil {
 		a.State, a.Reason, a.ReasonData, a.Updated, a.Turned, a.Tags = old.State, old.Reason, old.ReasonData, old.Updated, old.Turned, old.Tags
 	} else {
-		if store.Alarms.Count(tx, "owner", store.Key(a.Account, a.Region)) >= MaxAlarms {
+		if store.AlarmsByOwner.Count(tx, store.Key(a.Account, a.Region)) >= MaxAlarms {
 			return apierr.New("LimitExceeded",
 				"The account already has %d alarms in %s, the maximum allowed. Delete alarms that you no longer need.", MaxAlarms, a.Region)
 		}

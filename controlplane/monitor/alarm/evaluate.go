@@ -46,7 +46,7 @@ func (e *Evaluator) Hint(v store.View, w store.Write, hint func(string)) {
 	if is == nil {
 		return
 	}
-	for parent := range store.Alarms.By(v, "child", is.Name) {
+	for parent := range store.AlarmsByChild.All(v, is.Name) {
 		if parent.Owned == is.Owned {
 			hint(parent.ID)
 		}

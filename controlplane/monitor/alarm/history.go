@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -19,7 +20,7 @@ const (
 
 // note writes something down in an alarm's history, and forgets what is too old.
 func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
-	if !tx.Knows(4) {
+	if !tx.Knows(schema.Alarms) {
 		return nil
 	}
 	b, err := json.Marshal(data)
@@ -38,8 +39,8 @@ func note(tx *store.Tx, a *model.Alarm, kind, summary string, data any) error {
 		}
 		old = append(old, h.ID)
 	}
-	if len(old) == 0 && store.AlarmHistory.Count(tx, "alarm", name) >= maxHistory {
-		old = append(old, store.AlarmHistory.First(tx, "alarm", name).ID)
+	if len(old) == 0 && store.AlarmHistoryByAlarm.Count(tx, name) >= maxHistory {
+		old = append(old, store.AlarmHistoryByAlarm.First(tx, name).ID)
 	}
 	for _, id := range old {
 		if err := store.AlarmHistory.Delete(tx, id); err != nil {

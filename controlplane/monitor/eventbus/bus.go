@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/cron"
 )
@@ -82,7 +83,7 @@ func (b *Bus) report(ctx context.Context, err error) {
 
 // seal has targets sealed that an earlier release stored readable.
 func (b *Bus) seal(ctx context.Context, v store.View) (bool, error) {
-	if b.sealed || !v.Knows(3) {
+	if b.sealed || !v.Knows(schema.SealedTargets) {
 		return false, nil
 	}
 	var all []string
@@ -116,7 +117,7 @@ func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 	}
 	return false, b.DB.Update(ctx, store.Meta{Action: "ScheduledEvents"}, func(tx *store.Tx) error {
 		var all []*model.EventRule
-		for r := range store.EventRules.Prefix(tx, "due", "") {
+		for r := range store.EventRulesByDue.Prefix(tx, "") {
 			if r.Next.After(tx.Now()) || len(all) == batch {
 				break
 			}
@@ -145,7 +146,7 @@ func (b *Bus) schedules(ctx context.Context, v store.View) (bool, error) {
 }
 
 func due(v store.View, now string) bool {
-	for r := range store.EventRules.Prefix(v, "due", "") {
+	for r := range store.EventRulesByDue.Prefix(v, "") {
 		return store.Due(r.Next) <= now
 	}
 	return false

@@ -48,7 +48,7 @@ func (d *DB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error)
 		return Keep(tx, all...)
 	})
 	if err == nil && len(all) > 0 {
-		d.tell(all)
+		d.notify(all)
 	}
 	if err == nil && queued {
 		signal(d.deliverable)
@@ -62,7 +62,7 @@ func HasRoom(r store.Reader, account string) bool { return store.Events.Bytes(r,
 // Keep writes events down for the rules of their accounts, if there are any. It drops those for which there is no room.
 func Keep(tx *store.Tx, all ...*model.Event) error {
 	for _, e := range all {
-		if !store.EventRules.Has(tx, "listens", store.Key(e.Account, e.Region)) || !HasRoom(tx, e.Account) {
+		if !store.EventRulesByListens.Has(tx, store.Key(e.Account, e.Region)) || !HasRoom(tx, e.Account) {
 			continue
 		}
 		if err := store.Events.Put(tx, e); err != nil {
@@ -79,7 +79,7 @@ func signal(c chan<- struct{}) {
 	}
 }
 
-func (d *DB) tell(all []*model.Event) {
+func (d *DB) notify(all []*model.Event) {
 	signal(d.wake)
 	d.mu.Lock()
 	defer d.mu.Unlock()

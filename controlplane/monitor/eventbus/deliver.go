@@ -52,12 +52,12 @@ func (b *Bus) startDeliveries(ctx context.Context) {
 	v, now := b.DB.Stale(), time.Now() // only now, so that the view has the outcome of each ended delivery
 
 	for from := ""; ctx.Err() == nil; {
-		first := firstOf(store.Deliveries.Range(v, "queue", "", from))
+		first := firstOf(store.DeliveriesByQueue.Range(v, "", from))
 		if first == nil {
 			return
 		}
 		queue := queueOf(first)
-		for d := range store.Deliveries.Prefix(v, "queue", queue) {
+		for d := range store.DeliveriesByQueue.Prefix(v, queue) {
 			if d.Next.After(now) || p.busy[queue] >= perQueue || p.busy[d.Account] >= perAccount {
 				break
 			}

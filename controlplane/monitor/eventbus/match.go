@@ -34,7 +34,7 @@ func (b *Bus) match(ctx context.Context, v store.View) (more bool, err error) {
 	maps.DeleteFunc(b.matcher.paused, func(_ string, until time.Time) bool { return time.Now().After(until) })
 
 	for from := ""; ; {
-		first := firstOf(store.Events.Range(v, "account", "", from))
+		first := firstOf(store.EventsByAccount.Range(v, "", from))
 		if first == nil {
 			return more, nil
 		}
@@ -57,7 +57,7 @@ func (b *Bus) matchAccount(ctx context.Context, v store.View, account string) (m
 		rules  [][]match
 	)
 	began := time.Now()
-	for e := range store.Events.By(v, "account", account) {
+	for e := range store.EventsByAccount.All(v, account) {
 		if more = len(events) == batch || len(events) > 0 && time.Since(began) > turnTime; more {
 			break
 		}
@@ -96,7 +96,7 @@ func (b *Bus) rulesOf(v store.View, e *model.Event) (matches []match) {
 	}
 
 	text, room := string(from.text), maxUnsentBytes // more would be a backlog
-	for r := range store.EventRules.By(v, "listens", store.Key(e.Account, e.Region)) {
+	for r := range store.EventRulesByListens.All(v, store.Key(e.Account, e.Region)) {
 		if p := b.pattern(r.Pattern); p != nil && p.Matches(event) {
 			matches = append(matches, match{r, text, topicMessages(r, from, &room)})
 		}

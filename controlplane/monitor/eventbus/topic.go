@@ -80,7 +80,7 @@ const (
 )
 
 func hasBacklog(r store.Reader, account string) bool {
-	return store.Deliveries.Count(r, "account", account) >= maxUnsent || store.Deliveries.Bytes(r, account) >= maxUnsentBytes
+	return store.DeliveriesByAccount.Count(r, account) >= maxUnsent || store.Deliveries.Bytes(r, account) >= maxUnsentBytes
 }
 
 // IsTopicOf reports whether an ARN has the form of one of an account's topics in a region.
@@ -107,7 +107,7 @@ func Publish(tx *store.Tx, owner model.Owned, m Message, texts map[string]string
 		return "", ErrBacklog
 	}
 	m.Type, m.MessageID = notification, ids.UUID()
-	for s := range store.Subscriptions.By(tx, "topic", m.TopicARN) {
+	for s := range store.SubscriptionsByTopic.All(tx, m.TopicARN) {
 		its := m
 		if text, ok := texts[s.Protocol]; ok {
 			its.Message = text

@@ -132,7 +132,7 @@ func importCertificate(c *action.Call, in *acm.ImportCertificateRequest) (_ *acm
 
 // checkRoom returns an error if the caller cannot have another certificate.
 func checkRoom(c *action.Call) error {
-	if store.Certificates.Count(c, "owner", store.Key(c.Account, c.Region)) >= maxCertificates {
+	if store.CertificatesByOwner.Count(c, store.Key(c.Account, c.Region)) >= maxCertificates {
 		return apierr.New("LimitExceededException", "The account already has %d certificates, the maximum allowed.", maxCertificates)
 	}
 	return nil
@@ -141,10 +141,10 @@ func checkRoom(c *action.Call) error {
 // users returns the load balancers and Client VPN endpoints that have a certificate.
 func users(r store.Reader, id string) []string {
 	out := []string{}
-	for l := range store.Listeners.By(r, "certificate", id) {
+	for l := range store.ListenersByCertificate.All(r, id) {
 		out = append(out, l.Balancer)
 	}
-	for e := range store.ClientVPNEndpoints.By(r, "certificate", id) {
+	for e := range store.ClientVPNEndpointsByCertificate.All(r, id) {
 		out = append(out, e.ARNOf("ec2", "client-vpn-endpoint/"+e.ID))
 	}
 	return slices.Compact(out)
@@ -173,7 +173,7 @@ func list(c *action.Call, in *acm.ListCertificatesRequest) (*acm.ListCertificate
 	filters, owner := ptr.Val(in.Includes), store.Key(c.Account, c.Region)
 	among := func(wanted []string, s string) bool { return len(wanted) == 0 || slices.Contains(wanted, s) }
 	rows, next, err := kit.Page(c, pager, in.MaxItems, in.NextToken, kit.Listing[*model.Certificate]{
-		Name: "ListCertificates", Rows: store.Certificates.By(c, "owner", owner), Key: func(x *model.Certificate) string { return x.ID },
+		Name: "ListCertificates", Rows: store.CertificatesByOwner.All(c, owner), Key: func(x *model.Certificate) string { return x.ID },
 		Match: func(x *model.Certificate) bool {
 			d := toDetail(c, x)
 			return among(in.CertificateStatuses, *d.Status) && among(filters.KeyTypes, *d.KeyAlgorithm) &&

@@ -156,7 +156,7 @@ func change(ctx context.Context, db store.DB, action, id string, edit func(*stor
 }
 
 func removeChallenges(tx *store.Tx, certificate string) error {
-	for c := range store.DNSChallenges.By(tx, "certificate", certificate) {
+	for c := range store.DNSChallengesByCertificate.All(tx, certificate) {
 		if err := store.DNSChallenges.Delete(tx, c.ID); err != nil {
 			return err
 		}

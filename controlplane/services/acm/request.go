@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -100,7 +101,7 @@ func (s *issuer) request(c *action.Call, in *acm.RequestCertificateRequest) (*ac
 		return nil, err
 	}
 	if req.Token != "" {
-		for earlier := range store.CertificateRequests.By(c, "token", store.Key(c.Account, c.Region, req.Token)) {
+		for earlier := range store.CertificateRequestsByToken.All(c, store.Key(c.Account, c.Region, req.Token)) {
 			if c.Now().Sub(earlier.Requested) < tokenLife && slices.Equal(earlier.Names, req.Names) && earlier.KeyAlgorithm == req.KeyAlgorithm {
 				return &acm.RequestCertificateResponse{CertificateArn: &earlier.ID}, nil
 			}
@@ -125,8 +126,8 @@ func (s *issuer) available(c *action.Call) error {
 	switch {
 	case s.Directory == "":
 		return invalid("%s Until then, use ImportCertificate.", noDirectory)
-	case !c.Knows(11):
-		return invalid("Certificates cannot be requested until the upgrade of this cloud is finished.")
+	case !c.Knows(schema.DNS):
+		return store.ErrUpgrading
 	}
 	return nil
 }

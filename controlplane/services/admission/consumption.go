@@ -31,7 +31,7 @@ func amountOf(table string, row any) (account string, amount int) {
 		return x.Account, one[x.Backup == ""]
 	case *model.CapacityReservation:
 		return x.Account, x.Total
-	case *model.NATGateway: // the nodes of other resources have the same type
+	case *model.NetworkNode: // the nodes of other resources have the same type
 		return x.Account, one[table == store.NATGateways.Name()]
 	case *model.VPCEndpoint:
 		return x.Account, one[!x.Gateway]

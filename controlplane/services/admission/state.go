@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -15,7 +16,7 @@ const mib = 1 << 20
 
 // QuotaState limits the size of an account's rows, which every server holds in memory.
 var QuotaState = quota.Quota{
-	Name: "state-mib", Default: 128, Error: "StateQuotaExceeded", AWS: "servicequotas", Capacity: true, Global: true, Since: 15,
+	Name: "state-mib", Default: 128, Error: "StateQuotaExceeded", AWS: "servicequotas", Capacity: true, Global: true, Since: schema.AdoptedQuotas,
 	Title: "Size of the account's stored settings and resource records, in MiB",
 	Used: func(r store.Reader, account, _ string) (int, bool) {
 		return int((store.AccountBytes(r, account) + mib - 1) / mib), true

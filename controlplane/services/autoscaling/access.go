@@ -149,7 +149,7 @@ func requestedSubnets(c *action.Call, in *settings) []string {
 	if len(subnets) > 0 || len(in.AvailabilityZones)+len(in.AvailabilityZoneIds) == 0 {
 		return subnets
 	}
-	for s := range store.Subnets.By(c, "account", c.Account) {
+	for s := range store.SubnetsByAccount.All(c, c.Account) {
 		named := slices.Contains(in.AvailabilityZones, s.Zone) || slices.Contains(in.AvailabilityZoneIds, model.ZoneID(s.Zone))
 		if named && s.Default && s.Region == c.Region {
 			subnets = append(subnets, s.ID)
@@ -236,7 +236,7 @@ func (a *API) configurationAccess(c *action.Call, in *autoscaling.CreateLaunchCo
 	if parsed, ok := arn.Parse(name); ok {
 		name = parsed.Name()
 	}
-	profile := store.InstanceProfiles.First(c, "name", store.IAMName(c.Account, "instance-profile", name))
+	profile := store.InstanceProfilesByName.First(c, store.IAMName(c.Account, "instance-profile", name))
 	if role := store.Identities.Get(c, ptr.Val(profile).Role); role != nil {
 		out = append(out, kit.PassRole(role.ARN(), "ec2.amazonaws.com", c.ARN("ec2", "instance/*")))
 	}

@@ -49,10 +49,10 @@ func finish(tx *store.Tx, id, failure string) error {
 }
 
 func describeActivities(c *action.Call, in *autoscaling.DescribeScalingActivitiesType) (*autoscaling.ActivitiesType, error) {
-	all := store.ScalingActivities.By(c, "owner", store.Key(c.Account, c.Region))
+	all := store.ScalingActivitiesByOwner.All(c, store.Key(c.Account, c.Region))
 	if in.AutoScalingGroupName != nil {
 		if g, err := groupNamed(c, *in.AutoScalingGroupName); err == nil {
-			all = store.ScalingActivities.By(c, "group", g.ID)
+			all = store.ScalingActivitiesByGroup.All(c, g.ID)
 		} else if !ptr.Val(in.IncludeDeletedGroups) {
 			return nil, err
 		}

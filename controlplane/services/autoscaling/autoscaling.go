@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -70,7 +71,7 @@ func writes(name, resource string) wire.Spec {
 
 // edit changes the caller's group of a name, in ways that servers before schema 5 do not know.
 func edit(c *action.Call, name *string, change func(g *model.ScalingGroup) error) error {
-	if !c.Knows(5) {
+	if !c.Knows(schema.ScalingPolicies) {
 		return store.ErrUpgrading
 	}
 	g, err := changing(c, ptr.Val(name))

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -24,19 +25,19 @@ func (a *API) registerConfigurations(r *registry) {
 }
 
 func configurationNamed(r store.Reader, of model.Owned, name string) *model.LaunchConfiguration {
-	return store.LaunchConfigurations.First(r, "name", store.Key(of.Account, of.Region, name))
+	return store.LaunchConfigurationsByName.First(r, store.Key(of.Account, of.Region, name))
 }
 
 func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurationType) (*autoscaling.CreateLaunchConfigurationResult, error) {
 	switch {
 	case configurationNamed(c, c.Owner(), *in.LaunchConfigurationName) != nil:
 		return nil, apierr.New("AlreadyExists", "Launch Configuration by this name already exists - A launch configuration already exists with the name %s", apierr.Clip(*in.LaunchConfigurationName))
-	case store.LaunchConfigurations.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxConfigurations:
+	case store.LaunchConfigurationsByName.Count(c, store.Key(c.Account, c.Region, "")) >= maxConfigurations:
 		return nil, apierr.New("LimitExceeded", "The account already has %d launch configurations, the maximum allowed.", maxConfigurations)
 	case in.InstanceId != nil:
 		return nil, invalid("Creating a launch configuration from an instance is not supported. " +
 			"Use GetLaunchTemplateData to create a launch template instead.")
-	case ptr.Val(in.SpotPrice) != "" && !c.Knows(5):
+	case ptr.Val(in.SpotPrice) != "" && !c.Knows(schema.Spot):
 		return nil, store.ErrUpgrading
 	case ptr.Val(in.ImageId) == "" || ptr.Val(in.InstanceType) == "":
 		return nil, invalid("Valid requests must contain either the InstanceID parameter or both the ImageId and InstanceType parameters.")
@@ -50,7 +51,7 @@ func createConfiguration(c *action.Call, in *autoscaling.CreateLaunchConfigurati
 }
 
 func describeConfigurations(c *action.Call, in *autoscaling.LaunchConfigurationNamesType) (*autoscaling.LaunchConfigurationsType, error) {
-	all := store.LaunchConfigurations.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	all := store.LaunchConfigurationsByName.Prefix(c, store.Key(c.Account, c.Region, ""))
 	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.LaunchConfiguration]{
 		Name: "DescribeLaunchConfigurations", Rows: all, Key: func(l *model.LaunchConfiguration) string { return l.Name },
 		Match: func(l *model.LaunchConfiguration) bool { return wanted(in.LaunchConfigurationNames, l.Name) },

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -39,7 +40,7 @@ func (a *API) registerGroups(r *registry) {
 
 // groupNamed returns the caller's group of a name.
 func groupNamed(c *action.Call, name string) (*model.ScalingGroup, error) {
-	if g := store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, name)); g != nil {
+	if g := store.ScalingGroupsByName.First(c, store.Key(c.Account, c.Region, name)); g != nil {
 		return g, nil
 	}
 	return nil, invalid("AutoScalingGroup name not found - null, %s", apierr.Clip(name))
@@ -70,15 +71,15 @@ func (a *API) createGroup(c *action.Call, in *autoscaling.CreateAutoScalingGroup
 	switch {
 	case strings.ContainsAny(*in.AutoScalingGroupName, "/:\x1f"):
 		return nil, invalid("Group name must not contain '/' or ':'.")
-	case store.ScalingGroups.First(c, "name", store.Key(c.Account, c.Region, *in.AutoScalingGroupName)) != nil:
+	case store.ScalingGroupsByName.First(c, store.Key(c.Account, c.Region, *in.AutoScalingGroupName)) != nil:
 		return nil, apierr.New("AlreadyExists", "AutoScalingGroup by this name already exists - A group with the name %s already exists", apierr.Clip(*in.AutoScalingGroupName))
-	case store.ScalingGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
+	case store.ScalingGroupsByName.Count(c, store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceeded", "The account already has %d Auto Scaling groups, the maximum allowed.", maxGroups)
 	case in.InstanceId != nil:
 		return nil, invalid("Creating a group from an instance is not supported. Use GetLaunchTemplateData to create a launch template instead.")
 	case len(in.LoadBalancerNames) > 0:
 		return nil, invalid("Classic Load Balancers are not supported. Specify target groups of an Application or Network Load Balancer.")
-	case len(in.TargetGroupARNs)+len(in.TrafficSources)+len(in.LifecycleHookSpecificationList) > 0 && !c.Knows(5):
+	case len(in.TargetGroupARNs)+len(in.TrafficSources)+len(in.LifecycleHookSpecificationList) > 0 && !c.Knows(schema.ScalingPolicies):
 		return nil, store.ErrUpgrading
 	}
 	g := &model.ScalingGroup{
@@ -150,7 +151,7 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 	if (in.LaunchConfigurationName != nil && in.LaunchTemplate != nil) || in.MixedInstancesPolicy != nil && (in.LaunchTemplate != nil || in.LaunchConfigurationName != nil) {
 		return invalid("Valid requests must contain only one of LaunchTemplate, LaunchConfigurationName and MixedInstancesPolicy.")
 	}
-	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(5) {
+	if (in.MixedInstancesPolicy != nil || in.InstanceMaintenancePolicy != nil) && !c.Knows(schema.ScalingPolicies) {
 		return store.ErrUpgrading
 	}
 	before := *g
@@ -159,7 +160,7 @@ func (a *API) change(c *action.Call, g *model.ScalingGroup, in *settings) (err e
 			return err
 		}
 		newer := func(o model.LaunchOption) bool { return o.Requirements != "" || o.Image != "" }
-		if slices.ContainsFunc(g.Mixed.Options, newer) && !c.Knows(9) {
+		if slices.ContainsFunc(g.Mixed.Options, newer) && !c.Knows(schema.ScalingOptions) {
 			return store.ErrUpgrading
 		}
 	}
@@ -300,7 +301,7 @@ func deleteGroup(c *action.Call, in *autoscaling.DeleteAutoScalingGroupType) (*a
 		return nil, err
 	}
 	ending := false
-	for m := range store.ScalingInstances.By(c, "group", g.ID) {
+	for m := range store.ScalingInstancesByGroup.All(c, g.ID) {
 		if ending = true; !m.State.Ending() && !ptr.Val(in.ForceDelete) {
 			return nil, apierr.New("ResourceInUse", "You cannot delete an AutoScalingGroup while there are instances or pending Spot instance request(s) still in the group.")
 		}
@@ -328,7 +329,7 @@ func removeGroup(tx *store.Tx, g *model.ScalingGroup) error {
 
 // ownGroups yields the caller's groups in the order of their names.
 func ownGroups(c *action.Call) iter.Seq[*model.ScalingGroup] {
-	return store.ScalingGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	return store.ScalingGroupsByName.Prefix(c, store.Key(c.Account, c.Region, ""))
 }
 
 // groupsNamed returns the caller's group of a name, or without one all of them.
@@ -373,7 +374,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autosca
 		out.Status = new("Delete in progress")
 	}
 	out.Tags = kit.Map(g.Tags, func(t model.ScalingTag) *autoscaling.TagDescription { return toTag(g, t) })
-	for m := range store.ScalingInstances.By(r, "group", g.ID) {
+	for m := range store.ScalingInstancesByGroup.All(r, g.ID) {
 		if !m.State.Warmed() {
 			out.Instances = append(out.Instances, toInstance(m))
 		}
@@ -382,7 +383,7 @@ func toGroup(r store.Reader, g *model.ScalingGroup, withInstances bool) *autosca
 		out.LaunchTemplate = nil
 	}
 	if out.WarmPoolConfiguration = toPool(g.Pool); out.WarmPoolConfiguration != nil {
-		out.WarmPoolSize = new(int64(store.ScalingInstances.Count(r, "group", g.ID) - len(out.Instances)))
+		out.WarmPoolSize = new(int64(store.ScalingInstancesByGroup.Count(r, g.ID) - len(out.Instances)))
 	}
 	if !withInstances {
 		out.Instances = nil

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -41,7 +42,7 @@ func setOptions(c *action.Call, g *model.ScalingGroup, in *settings) error {
 		switch err := allOf(s.supported, *s.value); {
 		case err != nil:
 			return invalid("%s: %s", s.name, apierr.From(err).Message)
-		case c.Knows(9):
+		case c.Knows(schema.ScalingOptions):
 			*s.field = *s.value
 		case *s.value != s.supported[0]:
 			return store.ErrUpgrading

@@ -98,7 +98,7 @@ func deleteHook(c *action.Call, in *autoscaling.DeleteLifecycleHookType) (*autos
 			return invalid("No Lifecycle Hook found with name '%s' for group '%s'", apierr.Clip(*in.LifecycleHookName), g.Name)
 		}
 		g.Hooks = without(g.Hooks, func(o model.LifecycleHook) bool { return o == h })
-		for m := range store.ScalingInstances.By(c, "group", g.ID) {
+		for m := range store.ScalingInstancesByGroup.All(c, g.ID) {
 			if slices.ContainsFunc(m.Waits, func(w model.HookWait) bool { return w.Hook == h.Name }) {
 				if err := release(c.Tx, new(*m), h.Name, !h.Launching); err != nil {
 					return err
@@ -160,7 +160,7 @@ func held(c *action.Call, group, hook string, instance, token *string) (*model.S
 	if err != nil {
 		return nil, 0, err
 	}
-	for m := range store.ScalingInstances.By(c, "group", g.ID) {
+	for m := range store.ScalingInstancesByGroup.All(c, g.ID) {
 		for n, w := range m.Waits {
 			if w.Hook == hook && cmp.Or(instance, token) != nil && ptr.Or(instance, m.ID) == m.ID && ptr.Or(token, w.Token) == w.Token {
 				return new(*m), n, nil

@@ -26,7 +26,7 @@ func TestGroupWithIPv6Addresses(t *testing.T) {
 			"AutoScalingGroupName=web&LaunchTemplate.LaunchTemplateName=six&MinSize=2&MaxSize=2&VPCZoneIdentifier="+subnet)
 		c.want("a=2 b=0 serving=2")
 		addresses := 0
-		for i := range store.Interfaces.By(c.db.Stale(), "subnet", subnet) {
+		for i := range store.InterfacesBySubnet.All(c.db.Stale(), subnet) {
 			addresses += len(i.IPv6)
 		}
 		if addresses != 4 {

@@ -59,7 +59,7 @@ func requestedZones(c *action.Call, in *settings) (zones []string, err error) {
 		return nil, invalid("Specify either AvailabilityZones or AvailabilityZoneIds, not both.")
 	}
 	names := map[string]string{}
-	for s := range store.Subnets.By(c, "account", c.Account) {
+	for s := range store.SubnetsByAccount.All(c, c.Account) {
 		if s.Region == c.Region {
 			names[model.ZoneID(s.Zone)] = s.Zone
 		}

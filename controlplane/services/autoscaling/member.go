@@ -35,7 +35,7 @@ func memberOf(c *action.Call, instance string) (*model.ScalingInstance, *model.S
 }
 
 func describeMembers(c *action.Call, in *autoscaling.DescribeAutoScalingInstancesType) (*autoscaling.AutoScalingInstancesType, error) {
-	all := store.ScalingInstances.By(c, "owner", store.Key(c.Account, c.Region))
+	all := store.ScalingInstancesByOwner.All(c, store.Key(c.Account, c.Region))
 	rows, next, err := kit.Page(c, pager, in.MaxRecords, in.NextToken, kit.Listing[*model.ScalingInstance]{
 		Name: "DescribeAutoScalingInstances", Rows: all, Key: func(m *model.ScalingInstance) string { return m.ID },
 		Match: func(m *model.ScalingInstance) bool { return wanted(in.InstanceIds, m.ID) },
@@ -157,7 +157,7 @@ func Look(r store.Reader, id string) *rules.Group {
 	}
 	g := &rules.Group{ScalingGroup: row, Zones: row.Zones}
 	// A small cloud has zones without hosts. Launches there would fail for ever, and Terraform gives up at the first.
-	if some := without(row.Zones, func(z string) bool { return !store.Hosts.Has(r, "zone", store.Key(row.Region, z)) }); len(some) > 0 {
+	if some := without(row.Zones, func(z string) bool { return !store.HostsByZone.Has(r, store.Key(row.Region, z)) }); len(some) > 0 {
 		g.Zones = some
 	}
 	for _, name := range ptr.Val(row.Refreshing()).Alarms {
@@ -165,7 +165,7 @@ func Look(r store.Reader, id string) *rules.Group {
 			g.Alarmed = name
 		}
 	}
-	for m := range store.ScalingInstances.By(r, "group", id) {
+	for m := range store.ScalingInstancesByGroup.All(r, id) {
 		g.Members = append(g.Members, observe(r, row, m))
 	}
 	return g

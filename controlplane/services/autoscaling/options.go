@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -34,7 +35,7 @@ func launchOptions(env *kit.Env, c *action.Call, g *model.ScalingGroup) (out []m
 			}
 			continue
 		}
-		if !c.Knows(9) { // older servers cannot launch from a template's requirements
+		if !c.Knows(schema.ScalingOptions) { // older servers cannot launch from a template's requirements
 			return nil, store.ErrUpgrading
 		}
 		names, err := matchingTypes(env, c, g, o, q)
@@ -111,7 +112,7 @@ func weightOf(env *kit.Env, g *model.ScalingGroup, instanceType string) int {
 
 // reweigh recalculates the weights of a group's instances after its capacity type has changed.
 func reweigh(env *kit.Env, tx *store.Tx, g *model.ScalingGroup) (err error) {
-	for _, m := range slices.Collect(store.ScalingInstances.By(tx, "group", g.ID)) {
+	for _, m := range slices.Collect(store.ScalingInstancesByGroup.All(tx, g.ID)) {
 		next := *m
 		next.Weight = weightOf(env, g, m.Type)
 		err = errors.Join(err, store.ScalingInstances.Put(tx, &next))

@@ -55,7 +55,7 @@ func groupOfPolicy(group, policy string) string {
 
 // findPolicy returns a copy of a group, and in it the policy of a name or ARN.
 func findPolicy(r store.Reader, of model.Owned, group, policy string) (*model.ScalingGroup, *model.ScalingPolicy, error) {
-	g := ptr.Val(store.ScalingGroups.First(r, "name", store.Key(of.Account, of.Region, groupOfPolicy(group, policy))))
+	g := ptr.Val(store.ScalingGroupsByName.First(r, store.Key(of.Account, of.Region, groupOfPolicy(group, policy))))
 	g.Policies = slices.Clone(g.Policies)
 	for n, p := range g.Policies {
 		if p.Name == policy || policyARN(&g, p) == policy {

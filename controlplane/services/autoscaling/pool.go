@@ -41,7 +41,7 @@ func (a *API) putPool(c *action.Call, in *autoscaling.PutWarmPoolType) (*autosca
 }
 
 func pooled(r store.Reader, g *model.ScalingGroup) (out []*autoscaling.Instance) {
-	for m := range store.ScalingInstances.By(r, "group", g.ID) {
+	for m := range store.ScalingInstancesByGroup.All(r, g.ID) {
 		if m.State.Warmed() {
 			out = append(out, toInstance(m))
 		}

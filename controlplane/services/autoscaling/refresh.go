@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -68,7 +69,7 @@ func (a *API) startRefresh(c *action.Call, in *autoscaling.StartInstanceRefreshT
 				return err
 			}
 		}
-		for m := range store.ScalingInstances.By(c, "group", g.ID) {
+		for m := range store.ScalingInstancesByGroup.All(c, g.ID) {
 			switch {
 			case m.State.Ending(), matches(c, &desired, current, m):
 			case m.Protected && ptr.Val(p.ScaleInProtectedInstances) == "Ignore", m.State == model.MemberStandby && ptr.Val(p.StandbyInstances) == "Ignore":
@@ -90,7 +91,7 @@ func readRefresh(c *action.Call, g *model.ScalingGroup, in *autoscaling.StartIns
 		Warmup: ptr.Or(p.InstanceWarmup, rules.RefreshWarmup(g)), Delay: ptr.Or(p.CheckpointDelay, 3600), Checkpoints: p.CheckpointPercentages, Alarms: ptr.Val(p.AlarmSpecification).Alarms,
 		AutoRollback: ptr.Val(p.AutoRollback), Protected: ptr.Val(p.ScaleInProtectedInstances) == "Refresh", Standby: ptr.Val(p.StandbyInstances) == "Terminate",
 	}
-	if r.Bake = ptr.Val(p.BakeTime); r.Bake != 0 && !c.Knows(9) {
+	if r.Bake = ptr.Val(p.BakeTime); r.Bake != 0 && !c.Knows(schema.ScalingOptions) {
 		return r, store.ErrUpgrading
 	}
 	if len(r.Checkpoints) == 0 {

@@ -55,8 +55,8 @@ func registerSettings(r *registry) {
 	wire.Handle(r, reads("DescribeAccountLimits", "*"), func(c *action.Call, _ *autoscaling.DescribeAccountLimitsRequest) (*autoscaling.DescribeAccountLimitsAnswer, error) {
 		own := store.Key(c.Account, c.Region, "")
 		return &autoscaling.DescribeAccountLimitsAnswer{
-			MaxNumberOfAutoScalingGroups: new(int64(maxGroups)), NumberOfAutoScalingGroups: new(int64(store.ScalingGroups.Count(c, "name", own))),
-			MaxNumberOfLaunchConfigurations: new(int64(maxConfigurations)), NumberOfLaunchConfigurations: new(int64(store.LaunchConfigurations.Count(c, "name", own))),
+			MaxNumberOfAutoScalingGroups: new(int64(maxGroups)), NumberOfAutoScalingGroups: new(int64(store.ScalingGroupsByName.Count(c, own))),
+			MaxNumberOfLaunchConfigurations: new(int64(maxConfigurations)), NumberOfLaunchConfigurations: new(int64(store.LaunchConfigurationsByName.Count(c, own))),
 		}, nil
 	})
 }
@@ -114,7 +114,7 @@ func Gauges(r store.Reader, set metric.Gauge) {
 			"GroupMinSize": int(g.Min), "GroupMaxSize": int(g.Max), "GroupDesiredCapacity": int(g.Desired),
 			"WarmPoolMinSize": int(g.Pool.Min), "WarmPoolDesiredCapacity": rules.PoolSize(g), "GroupAndWarmPoolDesiredCapacity": int(g.Desired) + rules.PoolSize(g),
 		}
-		for m := range store.ScalingInstances.By(r, "group", g.ID) {
+		for m := range store.ScalingInstancesByGroup.All(r, g.ID) {
 			state, _, _ := strings.Cut(strings.TrimPrefix(string(m.State), "Warmed:"), ":")
 			place := "Group"
 			if m.State.Warmed() {

@@ -32,7 +32,7 @@ func sourceOf(r store.Reader, of model.Owned, template *autoscaling.LaunchTempla
 	}
 	t := store.LaunchTemplates.Get(r, ptr.Val(template.LaunchTemplateId))
 	if template.LaunchTemplateName != nil {
-		t = store.LaunchTemplates.First(r, "name", store.Key(of.Account, of.Region, *template.LaunchTemplateName))
+		t = store.LaunchTemplatesByName.First(r, store.Key(of.Account, of.Region, *template.LaunchTemplateName))
 	}
 	if t == nil || !t.OwnedBy(of.Account, of.Region) {
 		return model.LaunchSource{}, invalid("You must use a valid fully-formed launch template. The specified launch template, with template %s, does not exist.", apierr.Clip(ptr.Val(template.LaunchTemplateId)+ptr.Val(template.LaunchTemplateName)))
@@ -131,7 +131,7 @@ func subnetsIn(r store.Reader, g *model.ScalingGroup, zone string) []string {
 // emptiestSubnet returns the group's subnet in a zone that has the fewest interfaces.
 func emptiestSubnet(r store.Reader, g *model.ScalingGroup, zone string) string {
 	return slices.MinFunc(subnetsIn(r, g, zone), func(a, b string) int {
-		return store.Interfaces.Count(r, "subnet", a) - store.Interfaces.Count(r, "subnet", b)
+		return store.InterfacesBySubnet.Count(r, a) - store.InterfacesBySubnet.Count(r, b)
 	})
 }
 

@@ -53,7 +53,7 @@ func deregister(tx *store.Tx, groups []string, instances ...string) error {
 }
 
 func inService(r store.Reader, g *model.ScalingGroup) (out []string) {
-	for m := range store.ScalingInstances.By(r, "group", g.ID) {
+	for m := range store.ScalingInstancesByGroup.All(r, g.ID) {
 		if m.State == model.MemberInService {
 			out = append(out, m.ID)
 		}

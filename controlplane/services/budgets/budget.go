@@ -42,7 +42,7 @@ func (a api) createBudget(c *action.Call, in *budgets.CreateBudgetRequest) (*bud
 		return nil, invalid("The name %s is reserved for the budget that the operator sets. Choose another name.", name)
 	case store.Budgets.Get(c, store.Key(c.Account, name)) != nil:
 		return nil, duplicate("The budget %q already exists.", name)
-	case store.Budgets.Count(c, "account", c.Account) >= limit:
+	case store.BudgetsByAccount.Count(c, c.Account) >= limit:
 		return nil, apierr.New(quotaBudgets.Error, "The account has reached its quota of %d budgets (%s).", limit, quotaBudgets.Name)
 	}
 	b, err := parseBudget(c, in.Budget, &model.Budget{})

@@ -49,7 +49,7 @@ type pageRequest struct {
 // measurePage describes a page of the caller's budgets.
 func measurePage[T any](a api, c *action.Call, p pageRequest, show func(*model.Budget, budget.Status) T) ([]T, *string, error) {
 	rows, next, err := kit.Page(c, pager, p.size, p.token, kit.Listing[*model.Budget]{
-		Name: "budgets", Rows: store.Budgets.By(c, "account", c.Account), Key: func(b *model.Budget) string { return b.Name },
+		Name: "budgets", Rows: store.BudgetsByAccount.All(c, c.Account), Key: func(b *model.Budget) string { return b.Name },
 	})
 	if err := cmp.Or(checkAccount(c, p.account), err); err != nil {
 		return nil, nil, err

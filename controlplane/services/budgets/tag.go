@@ -23,7 +23,7 @@ var taggable = kit.Taggable[model.Budget]{
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for b := range store.Budgets.By(c, "account", c.Account) {
+		for b := range store.BudgetsByAccount.All(c, c.Account) {
 			if !b.Operator {
 				all[arnOf(b.Account, b.Name)] = b.Tags
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudtrail"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -110,9 +111,9 @@ func (a *API) logTo(c *action.Call, t *model.Trail, group, role *string) error {
 	case *group == "":
 		t.LogRole = ""
 		return nil
-	case !c.Knows(5):
+	case !c.Knows(schema.LogFilters):
 		return store.ErrUpgrading
-	case len(t.LogRole) > 2048 || !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, t.LogGroupName())):
+	case len(t.LogRole) > 2048 || !store.LogGroupsByName.Has(c, store.Key(c.Account, c.Region, t.LogGroupName())):
 		return apierr.New("InvalidCloudWatchLogsLogGroupArnException", "%s is not the ARN of a log group in this account and region.", apierr.Clip(*group))
 	}
 	return a.requireLogAccess(c, t)
@@ -159,7 +160,7 @@ func (a *API) deleteTrail(c *action.Call, in *cloudtrail.DeleteTrailRequest) (*c
 
 // ownedTrails returns the caller's trails in its region.
 func ownedTrails(c *action.Call) []*model.Trail {
-	return slices.Collect(store.Trails.Prefix(c, "id", trailID(c, "")))
+	return slices.Collect(store.Trails.Prefix(c, trailID(c, "")))
 }
 
 func toTrail(t *model.Trail) *cloudtrail.Trail {
@@ -205,7 +206,7 @@ func (a *API) describeTrails(c *action.Call, in *cloudtrail.DescribeTrailsReques
 
 func (a *API) listTrails(c *action.Call, in *cloudtrail.ListTrailsRequest) (*cloudtrail.ListTrailsResponse, error) {
 	out := &cloudtrail.ListTrailsResponse{Trails: []*cloudtrail.TrailInfo{}} // all fit on a page
-	for t := range store.Trails.Prefix(c, "id", store.Key(c.Account, "")) {
+	for t := range store.Trails.Prefix(c, store.Key(c.Account, "")) {
 		out.Trails = append(out.Trails, &cloudtrail.TrailInfo{TrailARN: new(trailARN(t)), Name: &t.Name, HomeRegion: &t.Region})
 	}
 	return out, nil

@@ -89,7 +89,7 @@ func TestAlarmOfAnEarlierReleaseKeepsWorking(t *testing.T) {
 	root.Do(putAlarm, terminate)
 	wantFinding(t, root, "")
 	root.Update(func(tx *store.Tx) error {
-		old := *store.Alarms.First(tx, "owner", store.Key(servicetest.Account, servicetest.Region))
+		old := *store.AlarmsByOwner.First(tx, store.Key(servicetest.Account, servicetest.Region))
 		old.ActsFor = model.Delegation{}
 		return store.Alarms.Put(tx, &old)
 	})

@@ -170,9 +170,9 @@ func toQuery(q model.MetricQuery) *cloudwatch.MetricDataQuery {
 }
 
 func describeAlarmHistory(c *action.Call, in *cloudwatch.DescribeAlarmHistoryInput) (*cloudwatch.DescribeAlarmHistoryOutput, error) {
-	history := store.AlarmHistory.Prefix(c, "id", store.Key(c.Account, c.Region, ""))
+	history := store.AlarmHistory.Prefix(c, store.Key(c.Account, c.Region, ""))
 	if in.AlarmName != nil {
-		history = store.AlarmHistory.By(c, "alarm", alarm.ID(c.Owner(), *in.AlarmName))
+		history = store.AlarmHistoryByAlarm.All(c, alarm.ID(c.Owner(), *in.AlarmName))
 	}
 	var rows []*model.AlarmHistory
 	for h := range history {

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -56,13 +57,13 @@ func putDashboard(c *action.Call, in *cloudwatch.PutDashboardInput) (*cloudwatch
 		return nil, refused("The dashboard body is %d bytes long. The maximum is %d.", len(row.Body), maxBody)
 	case !bytes.HasPrefix(bytes.TrimSpace([]byte(row.Body)), []byte("{")) || bounded.UnmarshalJSON(row.Body, &body) != nil:
 		return nil, refused("The dashboard body is invalid: it must be a JSON object with a list of widgets.")
-	case store.Dashboards.Get(c, row.ID) == nil && store.Dashboards.Count(c, "account", c.Account) >= maxDashboards:
+	case store.Dashboards.Get(c, row.ID) == nil && store.DashboardsByAccount.Count(c, c.Account) >= maxDashboards:
 		return nil, refused("The account already has %d dashboards, the maximum allowed. Delete dashboards that you no longer need.", maxDashboards)
 	}
 	var err error
 	if old := store.Dashboards.Get(c, row.ID); old != nil {
 		row.Tags = old.Tags // as at AWS, only a new dashboard gets the request's tags
-	} else if len(in.Tags) > 0 && !c.Knows(9) {
+	} else if len(in.Tags) > 0 && !c.Knows(schema.DashboardTags) {
 		return nil, store.ErrUpgrading
 	} else if row.Tags, err = tagRule.Add(nil, in.RequestTags()); err != nil {
 		return nil, err
@@ -89,7 +90,7 @@ func getDashboard(c *action.Call, in *cloudwatch.GetDashboardInput) (*cloudwatch
 
 func listDashboards(c *action.Call, in *cloudwatch.ListDashboardsInput) (*cloudwatch.ListDashboardsOutput, error) {
 	found, next, err := kit.Page(c, pager(pageSize), nil, in.NextToken, kit.Listing[*model.Dashboard]{
-		Name: "ListDashboards", Rows: store.Dashboards.By(c, "account", c.Account), Key: func(r *model.Dashboard) string { return r.Name },
+		Name: "ListDashboards", Rows: store.DashboardsByAccount.All(c, c.Account), Key: func(r *model.Dashboard) string { return r.Name },
 		Match: func(r *model.Dashboard) bool { return strings.HasPrefix(r.Name, ptr.Val(in.DashboardNamePrefix)) },
 	})
 	out := &cloudwatch.ListDashboardsOutput{DashboardEntries: []*cloudwatch.DashboardEntry{}, NextToken: next}

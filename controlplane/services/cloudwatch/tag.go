@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/arn"
 )
@@ -41,7 +42,7 @@ func changeTags(c *action.Call, reference string, in wire.Input) error {
 	switch {
 	case !isDashboard(c, reference):
 		return alarmTags.Change(c, reference, in)
-	case !c.Knows(9):
+	case !c.Knows(schema.DashboardTags):
 		return store.ErrUpgrading
 	}
 	return dashboardTags.Change(c, reference, in)

@@ -11,10 +11,10 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.Alarms.By(c, "owner", store.Key(c.Account, c.Region)) {
+		for row := range store.AlarmsByOwner.All(c, store.Key(c.Account, c.Region)) {
 			all[row.ARN()] = row.Tags
 		}
-		for row := range store.Dashboards.By(c, "account", c.Account) {
+		for row := range store.DashboardsByAccount.All(c, c.Account) {
 			all[dashboardARN(c, row.Name)] = row.Tags
 		}
 	},

@@ -141,7 +141,7 @@ func (s Subject) names(t *testing.T) {
 		if reads == a.Mutates {
 			t.Errorf("%s is registered with Mutates: %v", a.Name, a.Mutates)
 		}
-		if a.Resource == "" {
+		if a.Resource == "" && (a.Mutates || a.Of != wire.EC2) {
 			t.Errorf("%s is registered without its Resource", a.Name)
 		}
 		if strings.ContainsAny(a.Partial, "|\n") {

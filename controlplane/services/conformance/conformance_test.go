@@ -231,7 +231,7 @@ func foreign(t testing.TB, db store.DB, call func(string) func(string, url.Value
 
 // ofVPC is a request that names the account's VPC alone.
 func ofVPC(v store.View) url.Values {
-	for x := range store.VPCs.By(v, "account", account) {
+	for x := range store.VPCsByAccount.All(v, account) {
 		return url.Values{"VpcId": {x.ID}}
 	}
 	return nil

@@ -14,7 +14,7 @@ const (
 
 // foreignGateways is the part of Foreign on VPN gateways and VPC Block Public Access.
 var foreignGateways = map[string][]string{
-	"CreateVpnGateway": {}, "CreateCustomerGateway": {}, "DescribeVpcBlockPublicAccessOptions": {}, "ModifyVpcBlockPublicAccessOptions": {},
+	"CreateVpnGateway": {}, "DescribeVpcBlockPublicAccessOptions": {}, "ModifyVpcBlockPublicAccessOptions": {},
 
 	"DescribeVpnGateways":    {noVPNGateway + "VpnGatewayId.1={vgw}", "OK Filter.1.Name=attachment.vpc-id&Filter.1.Value.1={vpc}"},
 	"AttachVpnGateway":       {noVPNGateway + "VpnGatewayId={vgw}&VpcId={own:vpc}", "InvalidVpcID.NotFound VpnGatewayId={own:vgw}&VpcId={vpc}"},
@@ -30,9 +30,6 @@ var foreignGateways = map[string][]string{
 
 	"DescribeLocalGateways": {"InvalidLocalGatewayID.NotFound LocalGatewayId.1=lgw-0123456789abcdef0"},
 
-	"DescribeCustomerGateways": {"InvalidCustomerGatewayID.NotFound CustomerGatewayId.1={cgw}"},
-	"DeleteCustomerGateway":    {"InvalidCustomerGatewayID.NotFound CustomerGatewayId={cgw}"},
-
 	"CreateVpcBlockPublicAccessExclusion": {
 		"InvalidVpcID.NotFound VpcId={vpc}" + allowEgress, "InvalidSubnetID.NotFound SubnetId={subnet}" + allowEgress,
 	},
@@ -45,19 +42,18 @@ func init() {
 	maps.Copy(Foreign, foreignGateways)
 	for _, name := range []string{"CreateTags", "DeleteTags"} {
 		Foreign[name] = append(Foreign[name], noVPNGateway+"ResourceId.1={vgw}&Tag.1.Key=Name",
-			"InvalidCustomerGatewayID.NotFound ResourceId.1={cgw}&Tag.1.Key=Name", noExclusion+"ResourceId.1=vpcbpa-{exclude}&Tag.1.Key=Name")
+			noExclusion+"ResourceId.1=vpcbpa-{exclude}&Tag.1.Key=Name")
 	}
-	lists = append(lists, "DescribeVpnGateways", "DescribeCustomerGateways", "DescribeVpcBlockPublicAccessExclusions")
+	lists = append(lists, "DescribeVpnGateways", "DescribeVpcBlockPublicAccessExclusions")
 }
 
-// gateways gives both accounts a virtual private gateway, and the first account a customer gateway and an exclusion.
+// gateways gives both accounts a virtual private gateway, and the first account an exclusion.
 func (w World) gateways(t *testing.T) {
 	t.Helper()
 	vpc := idIn(t, "vpc", w.First("DescribeVpcs", url.Values{}))
 	gateway := idIn(t, "vgw", w.First("CreateVpnGateway", url.Values{"Type": {"ipsec.1"}}))
 	idIn(t, "vpc", w.First("AttachVpnGateway", url.Values{"VpnGatewayId": {gateway}, "VpcId": {vpc}}))
 	idIn(t, "vgw", w.Second("CreateVpnGateway", url.Values{"Type": {"ipsec.1"}}))
-	idIn(t, "cgw", w.First("CreateCustomerGateway", url.Values{"Type": {"ipsec.1"}, "IpAddress": {"192.0.2.1"}}))
 	exclusion := url.Values{"VpcId": {vpc}, "InternetGatewayExclusionMode": {"allow-egress"}}
 	idIn(t, "exclude", w.First("CreateVpcBlockPublicAccessExclusion", exclusion))
 }

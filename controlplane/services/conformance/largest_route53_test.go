@@ -28,7 +28,7 @@ func (c *cluster) largestBatches(t *testing.T) {
 	name := strings.Repeat(strings.Repeat("x", 60)+".", 4) + "test"
 	zone := post("/2013-04-01/hostedzone",
 		"<CreateHostedZoneRequest><Name>"+name+"</Name><CallerReference>largest</CallerReference></CreateHostedZoneRequest>")
-	before := store.RecordSets.Count(c.leader.Stale(), "name", "")
+	before := store.RecordSetsByName.Count(c.leader.Stale(), "")
 	for n, want := range map[int]string{1001: "limit of 1000 exceeded", 1000: "<Status>PENDING</Status>"} {
 		var changes strings.Builder
 		for i := range n {
@@ -42,7 +42,7 @@ func (c *cluster) largestBatches(t *testing.T) {
 			t.Errorf("a batch of %d record sets: %d %.500s", n, got.Code, got.Body)
 		}
 	}
-	if added := store.RecordSets.Count(c.leader.Stale(), "name", "") - before; added != 1000 {
+	if added := store.RecordSetsByName.Count(c.leader.Stale(), "") - before; added != 1000 {
 		t.Errorf("the batches added %d record sets", added)
 	}
 }

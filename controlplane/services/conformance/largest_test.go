@@ -312,7 +312,7 @@ var largest = []step{
 	}, nil},
 	{"ModifyManagedPrefixList", func(v store.View, n int) url.Values {
 		form := url.Values{}
-		for l := range store.PrefixLists.By(v, "account", account) {
+		for l := range store.PrefixListsByAccount.All(v, account) {
 			form = url.Values{"PrefixListId": {l.ID}, "CurrentVersion": {"1"}}
 		}
 		return entries(form, "AddEntry", n, 4)
@@ -400,7 +400,7 @@ func instances(v store.View, n int) url.Values {
 func rules(v store.View) (form url.Values, ids []string) {
 	for g := range store.SecurityGroups.List(v) {
 		var here []string
-		for r := range store.SecurityRules.By(v, "group", g.ID) {
+		for r := range store.SecurityRulesByGroup.All(v, g.ID) {
 			if !r.Egress && r.Source == "" {
 				here = append(here, r.ID)
 			}

@@ -15,13 +15,13 @@ var zoneThings = []Request{
 func addZoneNames(v store.View, out map[string]string) {
 	out["route53.vpcid"], out["route53.vpcregion"], out["route53.maxitems"] = out["VpcId"], region, "5"
 	out["route53.recordname"], out["route53.Name"] = "db.corp.example", "new.example"
-	for z := range store.HostedZones.By(v, "account", account) {
+	for z := range store.HostedZonesByAccount.All(v, account) {
 		out["route53.Id"], out["route53.hostedzoneid"], out["route53.ResourceId"] = z.ID, z.ID, z.ID
 	}
-	for h := range store.DNSHealthChecks.By(v, "account", account) {
+	for h := range store.DNSHealthChecksByAccount.All(v, account) {
 		out["route53.HealthCheckId"] = h.ID
 	}
-	for set := range store.DelegationSets.By(v, "account", account) {
+	for set := range store.DelegationSetsByAccount.All(v, account) {
 		out["route53.DelegationSetId"], out["route53.delegationsetid"] = set.ID, set.ID
 	}
 }

@@ -53,14 +53,14 @@ func (a api) listAllocationTags(c *action.Call, in *ce.ListCostAllocationTagsReq
 }
 
 func collectTags(r store.Reader, account string, into model.Tags) {
-	copyTags(into, store.Instances.By(r, "account", account), func(x *model.Instance) model.Tags { return x.Tags })
-	copyTags(into, store.Volumes.By(r, "account", account), func(x *model.Volume) model.Tags { return x.Tags })
-	copyTags(into, store.Snapshots.By(r, "account", account), func(x *model.Snapshot) model.Tags { return x.Tags })
-	copyTags(into, store.Buckets.By(r, "account", account), func(x *model.Bucket) model.Tags { return x.Tags })
-	copyTags(into, store.ElasticIPs.By(r, "account", account), func(x *model.ElasticIP) model.Tags { return x.Tags })
-	copyTags(into, store.NATGateways.By(r, "account", account), func(x *model.NATGateway) model.Tags { return x.Tags })
-	copyTags(into, store.VPCEndpoints.By(r, "account", account), func(x *model.VPCEndpoint) model.Tags { return x.Tags })
-	copyTags(into, store.LoadBalancers.By(r, "account", account), func(x *model.LoadBalancer) model.Tags { return x.Tags })
+	copyTags(into, store.InstancesByAccount.All(r, account), func(x *model.Instance) model.Tags { return x.Tags })
+	copyTags(into, store.VolumesByAccount.All(r, account), func(x *model.Volume) model.Tags { return x.Tags })
+	copyTags(into, store.SnapshotsByAccount.All(r, account), func(x *model.Snapshot) model.Tags { return x.Tags })
+	copyTags(into, store.BucketsByAccount.All(r, account), func(x *model.Bucket) model.Tags { return x.Tags })
+	copyTags(into, store.ElasticIPsByAccount.All(r, account), func(x *model.ElasticIP) model.Tags { return x.Tags })
+	copyTags(into, store.NATGatewaysByAccount.All(r, account), func(x *model.NetworkNode) model.Tags { return x.Tags })
+	copyTags(into, store.VPCEndpointsByAccount.All(r, account), func(x *model.VPCEndpoint) model.Tags { return x.Tags })
+	copyTags(into, store.LoadBalancersByAccount.All(r, account), func(x *model.LoadBalancer) model.Tags { return x.Tags })
 }
 
 func copyTags[R any](into model.Tags, rows iter.Seq[*R], tags func(*R) model.Tags) {

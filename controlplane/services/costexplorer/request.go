@@ -8,7 +8,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ce"
 	"github.com/micacloud/mica/controlplane/services/kit"
-	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -20,8 +21,8 @@ var pager = kit.Pager{Max: 1000, Clamp: true, Invalid: "ValidationException", Ba
 
 // scope returns the usage that the caller may see and that passes a request's filter.
 func (a api) scope(c *action.Call, e *ce.Expression) (report.Scope, error) {
-	if !c.Knows(ledger.Schema) {
-		return report.Scope{}, apierr.New("DataUnavailableException", "Usage is not recorded until the operator finishes the upgrade.")
+	if !c.Knows(schema.Usage) {
+		return report.Scope{}, store.ErrUpgrading
 	}
 	filter, err := expression(e).Compile()
 	if err != nil {

@@ -77,7 +77,7 @@ func checkBudget(s *student) error {
 		return err
 	}
 	why := missing("You have not created a cost budget. A budget that the operator set does not count.")
-	for b := range store.Budgets.By(s, "account", s.Account) {
+	for b := range store.BudgetsByAccount.All(s, s.Account) {
 		if b.Operator || b.Usage {
 			continue
 		}
@@ -99,13 +99,13 @@ func checkLeftovers(s *student) error {
 	}
 	var left []string
 	key := store.Key(s.Account, s.Region, shopName)
-	if store.ScalingGroups.Has(s, "name", key) {
+	if store.ScalingGroupsByName.Has(s, key) {
 		left = append(left, "the Auto Scaling group "+shopName)
 	}
-	if store.LoadBalancers.Has(s, "name", key) {
+	if store.LoadBalancersByName.Has(s, key) {
 		left = append(left, "the load balancer "+shopName)
 	}
-	for i := range store.Instances.By(s, "account", s.Account) {
+	for i := range store.InstancesByAccount.All(s, s.Account) {
 		if (s.named(i.Owned, i.Tags, firstName) || s.named(i.Owned, i.Tags, webName)) && lifecycle.State(s, i) != model.StateTerminated {
 			left = append(left, "the instance "+i.ID)
 		}

@@ -30,7 +30,7 @@ func checkTemplate(s *student) error {
 	}
 	member := ptr.Val(store.Instances.Get(s, targets[len(targets)-1].ID))
 	why := missing("You have no experiment template with the action %s in %s.", terminateAction, s.Region)
-	for t := range store.ExperimentTemplates.By(s, "account", s.Account) {
+	for t := range store.ExperimentTemplatesByAccount.All(s, s.Account) {
 		if why != nil && t.Region == s.Region && terminatedTarget(t.Plan) != "" {
 			why = cmp.Or(s.mayOn("fis:GetExperimentTemplate", t.ARN()), s.canTerminateOne(t, &member))
 		}
@@ -68,7 +68,7 @@ func (s *student) latestExperiment() (latest *model.Experiment, err error) {
 	if err := s.may("fis:ListExperiments"); err != nil {
 		return nil, err
 	}
-	for e := range store.Experiments.By(s, "account", s.Account) {
+	for e := range store.ExperimentsByAccount.All(s, s.Account) {
 		if e.Region == s.Region && !e.Preview && terminatedTarget(e.Plan) != "" && (latest == nil || e.Created.After(latest.Created)) {
 			latest = e
 		}
@@ -93,7 +93,7 @@ func checkRecovery(s *student) error {
 	}
 	// The activities outlast the row of a terminated instance.
 	lost, wasMember := e.Resolved[terminatedTarget(e.Plan)], false
-	for a := range store.ScalingActivities.By(s, "group", targets[0].Group) {
+	for a := range store.ScalingActivitiesByGroup.All(s, targets[0].Group) {
 		wasMember = wasMember || slices.Contains(lost, a.Instance)
 	}
 	if !wasMember {

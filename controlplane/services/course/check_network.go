@@ -30,7 +30,7 @@ func (s *student) fromOutside(vpc, destination string, h model.Header) (path mod
 	if err != nil {
 		return path, err
 	}
-	gateway := store.InternetGateways.First(s, "vpc", vpc)
+	gateway := store.InternetGatewaysByVPC.First(s, vpc)
 	if gateway == nil {
 		return path, missing("No internet gateway is attached to %s.", vpc)
 	}
@@ -76,9 +76,9 @@ func (s *student) courseSubnets() (subnets []*model.Subnet, err error) {
 		return nil, err
 	}
 	why := missing("You have no VPC named %s in %s. The default VPC does not count.", vpcName, s.Region)
-	for v := range store.VPCs.By(s, "account", s.Account) {
+	for v := range store.VPCsByAccount.All(s, s.Account) {
 		if s.named(v.Owned, v.Tags, vpcName) && !v.Default {
-			subnets, why = slices.AppendSeq(subnets, store.Subnets.By(s, "vpc", v.ID)), missing("The VPC %s has no subnet.", vpcName)
+			subnets, why = slices.AppendSeq(subnets, store.SubnetsByVPC.All(s, v.ID)), missing("The VPC %s has no subnet.", vpcName)
 		}
 	}
 	if len(subnets) == 0 {
@@ -131,7 +131,7 @@ func checkStateful(s *student) error {
 		return err
 	}
 	for _, group := range eni.Groups {
-		for rule := range store.SecurityRules.By(s, "group", group) {
+		for rule := range store.SecurityRulesByGroup.All(s, group) {
 			if rule.Egress {
 				return missing("The security group %s still has an outbound rule.", group)
 			}
@@ -146,7 +146,7 @@ func (s *student) guardedServer() (*model.Interface, error) {
 	if err = cmp.Or(err, s.may("ec2:DescribeNetworkAcls")); err != nil {
 		return nil, err
 	}
-	for acl := range store.NetworkACLs.By(s, "vpc", eni.VPC) {
+	for acl := range store.NetworkACLsByVPC.All(s, eni.VPC) {
 		if !acl.Default && acl.Subnets[eni.Subnet] != "" {
 			return eni, nil
 		}
@@ -209,7 +209,7 @@ var subnetHosts = panel{"Subnets", func(s *student) (string, error) {
 		return "", err
 	}
 	running := map[string]int{}
-	for i := range store.Instances.By(s, "account", s.Account) {
+	for i := range store.InstancesByAccount.All(s, s.Account) {
 		if lifecycle.State(s, i) == model.StateRunning {
 			running[i.SubnetID]++
 		}

@@ -18,7 +18,7 @@ import (
 
 // shop is the load balancer of the scaling exercise.
 type shop struct {
-	nodes        []*model.NATGateway
+	nodes        []*model.NetworkNode
 	targetGroups []string // of its listener on port 80
 	*model.LoadBalancer
 }
@@ -27,11 +27,11 @@ func (s *student) shop() (*shop, error) {
 	if err := s.may("elasticloadbalancing:DescribeLoadBalancers", "elasticloadbalancing:DescribeListeners"); err != nil {
 		return nil, err
 	}
-	b := store.LoadBalancers.First(s, "name", store.Key(s.Account, s.Region, shopName))
+	b := store.LoadBalancersByName.First(s, store.Key(s.Account, s.Region, shopName))
 	if b == nil {
 		return nil, missing("You have no load balancer named %s in %s.", shopName, s.Region)
 	}
-	for l := range store.Listeners.By(s, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(s, b.ID) {
 		if groups := model.GroupsOf(l.Actions); l.Port == 80 && len(groups) > 0 {
 			return &shop{LoadBalancer: b, nodes: lifecycle.Nodes(s, b.ID), targetGroups: groups}, nil
 		}
@@ -50,7 +50,7 @@ func checkBalancer(s *student) error {
 	if state, reason := balancing.StateOf(s, b.LoadBalancer); !strings.HasPrefix(state, "active") {
 		return missing("The load balancer's state is %s. %s", state, cmp.Or(reason, "Check again in a moment."))
 	}
-	return anyPasses(b.nodes, missing("The load balancer has no nodes."), func(n *model.NATGateway) error {
+	return anyPasses(b.nodes, missing("The load balancer has no nodes."), func(n *model.NetworkNode) error {
 		h := httpFrom(anyClient)
 		if err := s.reachable(b.VPC, n.Interface, h); err != nil {
 			return err
@@ -63,7 +63,7 @@ func (s *student) scalingGroup() (*model.ScalingGroup, error) {
 	if err := s.may("autoscaling:DescribeAutoScalingGroups"); err != nil {
 		return nil, err
 	}
-	g := store.ScalingGroups.First(s, "name", store.Key(s.Account, s.Region, shopName))
+	g := store.ScalingGroupsByName.First(s, store.Key(s.Account, s.Region, shopName))
 	if g == nil || g.Deleting {
 		return nil, missing("You have no Auto Scaling group named %s in %s.", shopName, s.Region)
 	}
@@ -90,7 +90,7 @@ func (s *student) targets() (all []target, err error) {
 	if n < 0 {
 		return nil, missing("The Auto Scaling group is not attached to the load balancer's target group.")
 	}
-	for member := range store.ScalingInstances.By(s, "group", g.ID) {
+	for member := range store.ScalingInstancesByGroup.All(s, g.ID) {
 		all = append(all, target{member, balancing.HealthOf(s, b.targetGroups[n], member.ID)})
 	}
 	if len(all) == 0 {
@@ -175,7 +175,7 @@ var activities = panel{"Latest scaling activities (UTC)", func(s *student) (stri
 	if err = cmp.Or(err, s.may("autoscaling:DescribeScalingActivities")); err != nil {
 		return "", err
 	}
-	all := slices.SortedFunc(store.ScalingActivities.By(s, "group", g.ID), func(a, b *model.ScalingActivity) int {
+	all := slices.SortedFunc(store.ScalingActivitiesByGroup.All(s, g.ID), func(a, b *model.ScalingActivity) int {
 		return a.Began.Compare(b.Began)
 	})
 	if len(all) == 0 {

@@ -17,7 +17,7 @@ func (s *student) dataVolumes() (found []*model.Volume, err error) {
 	if err := s.may("ec2:DescribeVolumes"); err != nil {
 		return nil, err
 	}
-	for v := range store.Volumes.By(s, "account", s.Account) {
+	for v := range store.VolumesByAccount.All(s, s.Account) {
 		if s.named(v.Owned, v.Tags, volumeName) && v.State != model.VolumeDeleting && !v.Bin.Holds() {
 			found = append(found, v)
 		}
@@ -35,7 +35,7 @@ func (s *student) dataSnapshots() (found []*model.Snapshot, err error) {
 		return nil, err
 	}
 	for _, v := range volumes {
-		for snap := range store.Snapshots.By(s, "volume", v.ID) {
+		for snap := range store.SnapshotsByVolume.All(s, v.ID) {
 			if snap.Owned == s.Owner() && snap.State != model.SnapshotDeleted && snap.Backup == "" && !snap.Bin.Holds() {
 				found = append(found, snap)
 			}
@@ -126,7 +126,7 @@ func checkRestore(s *student) error {
 		return err
 	}
 	var restored []*model.Volume
-	for v := range store.Volumes.By(s, "account", s.Account) {
+	for v := range store.VolumesByAccount.All(s, s.Account) {
 		if slices.ContainsFunc(snapshots, func(snap *model.Snapshot) bool { return snap.ID == v.SnapshotID }) {
 			restored = append(restored, v)
 		}

@@ -11,6 +11,7 @@ import (
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/course"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -84,7 +85,7 @@ func findStep(id string) (behavior, error) {
 // wait for a host.
 func (s *service) runCheck(ctx context.Context, in *api.CheckStepRequest) (any, error) {
 	c := action.Of(ctx)
-	if !c.Knows(12) {
+	if !c.Knows(schema.Classes) {
 		return nil, store.ErrUpgrading
 	}
 	step, err := findStep(*in.StepId)

@@ -60,7 +60,7 @@ func (s *student) instance(name string) (*model.Instance, error) {
 	}
 	var newest *model.Instance
 	why := missing("You have no instance named %s in %s.", name, s.Region)
-	for i := range store.Instances.By(s, "account", s.Account) {
+	for i := range store.InstancesByAccount.All(s, s.Account) {
 		if !s.named(i.Owned, i.Tags, name) {
 			continue
 		}

@@ -91,7 +91,7 @@ func set(c *action.Call, p *model.LifecyclePolicy, d *dlm.PolicyDetails) (err er
 }
 
 func (a api) createPolicy(c *action.Call, in *dlm.CreateLifecyclePolicyRequest) (_ *dlm.CreateLifecyclePolicyResponse, err error) {
-	if n := store.LifecyclePolicies.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxPolicies {
+	if n := store.LifecyclePoliciesByOwner.Count(c, store.Key(c.Account, c.Region)); n >= maxPolicies {
 		return nil, apierr.WithStatus(http.StatusTooManyRequests, "LimitExceededException",
 			"The account already has %d lifecycle policies in this region, the maximum allowed.", n)
 	}
@@ -154,7 +154,7 @@ func getPolicy(c *action.Call, in *dlm.GetLifecyclePolicyRequest) (*dlm.GetLifec
 
 func getPolicies(c *action.Call, in *dlm.GetLifecyclePoliciesRequest) (*dlm.GetLifecyclePoliciesResponse, error) {
 	out := &dlm.GetLifecyclePoliciesResponse{Policies: []*dlm.LifecyclePolicySummary{}}
-	for p := range store.LifecyclePolicies.By(c, "owner", store.Key(c.Account, c.Region)) {
+	for p := range store.LifecyclePoliciesByOwner.All(c, store.Key(c.Account, c.Region)) {
 		d, err := Details(p)
 		if err != nil {
 			return nil, err

@@ -29,13 +29,13 @@ func expired(r store.Reader, p *model.LifecyclePolicy, s schedule, images bool, 
 		}
 	}
 	if images {
-		for i := range rowsOf(r, store.Images, p.Account) {
+		for i := range rowsOf(r, store.ImagesByAccount, p.Account) {
 			if i.State == "available" {
 				note(i.Tags, made{id: i.ID, of: i.Tags[TagSource], Owned: i.Owned, at: i.Created})
 			}
 		}
 	} else {
-		for x := range rowsOf(r, store.Snapshots, p.Account) {
+		for x := range rowsOf(r, store.SnapshotsByAccount, p.Account) {
 			if x.State == model.SnapshotCompleted && !x.Bin.Holds() && !x.Locked(now) {
 				note(x.Tags, made{x.ID, x.Volume, x.Owned, x.Created, store.Volumes.Get(r, x.Volume) == nil})
 			}

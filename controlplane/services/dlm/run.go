@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -38,7 +39,7 @@ func (r *Runner) Keys(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for p := range store.LifecyclePolicies.List(v) {
 			// From schema 7 on, package backup has taken over the operator's policy.
-			if p.Enabled && (p.Account != "" || !v.Knows(7)) && !yield(p.ID) {
+			if p.Enabled && (p.Account != "" || !v.Knows(schema.Backups)) && !yield(p.ID) {
 				return
 			}
 		}
@@ -164,14 +165,14 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 		}
 	}
 	if kind == "INSTANCE" {
-		for i := range rowsOf(r, store.Instances, p.Account) {
+		for i := range rowsOf(r, store.InstancesByAccount, p.Account) {
 			if s := lifecycle.State(r, i); (s == model.StateRunning || s == model.StateStopped) && !excluded(d, i.Tags, "", false) {
 				take(i.ID, i.Owned, i.Tags)
 			}
 		}
 		return first
 	}
-	for v := range rowsOf(r, store.Volumes, p.Account) {
+	for v := range rowsOf(r, store.VolumesByAccount, p.Account) {
 		root := ptr.Val(store.Instances.Get(r, v.Instance)).RootVolume == v.ID
 		if (v.State == model.VolumeInUse || v.State == model.VolumeAvailable) && !v.Bin.Holds() && !excluded(d, v.Tags, v.Type, root) {
 			take(v.ID, v.Owned, v.Tags)
@@ -180,11 +181,11 @@ func targets(r store.Reader, p *model.LifecyclePolicy, d *dlm.PolicyDetails, aft
 	return first
 }
 
-func rowsOf[R any](r store.Reader, t *store.Table[*R], account string) iter.Seq[*R] {
+func rowsOf[R any](r store.Reader, byAccount *store.Index[*R], account string) iter.Seq[*R] {
 	if account == "" {
-		return t.List(r)
+		return byAccount.Table().List(r)
 	}
-	return t.By(r, "account", account)
+	return byAccount.All(r, account)
 }
 
 // tagged reports whether something has one of some tags.

@@ -106,7 +106,7 @@ func (c *cloud) run(id string, now time.Time) time.Duration {
 		c.t.Fatal(err)
 	}
 	c.update(func(tx *store.Tx) error {
-		for _, s := range slices.Collect(store.Snapshots.By(tx, "busy", host)) {
+		for _, s := range slices.Collect(store.SnapshotsByBusy.All(tx, host)) {
 			if s.State != model.SnapshotPending {
 				continue
 			}
@@ -127,7 +127,7 @@ func (c *cloud) run(id string, now time.Time) time.Duration {
 // kept are the snapshots that there are, by the volume's last digit.
 func (c *cloud) kept() string {
 	var out []string
-	for s := range store.Snapshots.By(c.db.Stale(), "account", me) {
+	for s := range store.SnapshotsByAccount.All(c.db.Stale(), me) {
 		out = append(out, s.Volume[len(s.Volume)-1:])
 	}
 	slices.Sort(out)
@@ -158,7 +158,7 @@ func TestPolicies(t *testing.T) {
 			t.Errorf("after %d runs there are snapshots of %q, and not of %q", n+1, got, want)
 		}
 	}
-	for s := range store.Snapshots.By(c.db.Stale(), "account", me) {
+	for s := range store.SnapshotsByAccount.All(c.db.Stale(), me) {
 		if s.Tags["team"] != "a" || s.Tags["by"] != "dlm" || s.Tags[dlm.TagPolicy] != id || s.Tags[dlm.TagSchedule] != "hourly" {
 			t.Errorf("%s has the tags %v", s.ID, s.Tags)
 		}

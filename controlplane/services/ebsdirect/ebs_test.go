@@ -59,7 +59,7 @@ func (a agent) command(ctx context.Context, at string, c *agentpb.Command) (*age
 
 // finish makes snapshots of what was sent, as the host does that they are assigned to.
 func (a agent) finish(ctx context.Context, db store.DB) error {
-	for s := range store.Snapshots.By(db.Stale(), "busy", host) {
+	for s := range store.SnapshotsByBusy.All(db.Stale(), host) {
 		if !s.Upload.Sent {
 			continue
 		}
@@ -167,7 +167,7 @@ func TestAbandonedUploads(t *testing.T) {
 	if s := store.Snapshots.Get(db.Stale(), id); s.State != model.SnapshotError || !strings.Contains(s.Message, "no blocks") {
 		t.Errorf("it is not given up: %+v", s)
 	}
-	if open := slices.Collect(store.Snapshots.By(db.Stale(), "open", "open")); len(open) > 0 {
+	if open := slices.Collect(store.SnapshotsByOpen.All(db.Stale(), "open")); len(open) > 0 {
 		t.Errorf("%d are open", len(open))
 	}
 }

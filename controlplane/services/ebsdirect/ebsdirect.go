@@ -63,7 +63,7 @@ func readable(c *action.Call, id string) (*model.Snapshot, error) {
 	}
 	s := visible(c, id)
 	if s == nil {
-		for i := range store.Images.By(c, "account", c.Account) {
+		for i := range store.ImagesByAccount.All(c, c.Account) {
 			if i.SnapshotID == id && i.Region == c.Region && i.Digest != "" {
 				return nil, invalid("The snapshot '%s' belongs to the imported image %s and cannot be read by block. "+
 					"Create a volume from it, then snapshot that volume.", id, i.ID)

@@ -44,7 +44,7 @@ func (a *api) startSnapshot(c *action.Call, in *ebs.StartSnapshotRequest) (*ebs.
 		Upload: model.SnapshotUpload{Patience: time.Duration(ptr.Or(in.Timeout, patience)) * time.Minute},
 	}
 	open := 0
-	for x := range store.Snapshots.By(c, "open", "open") {
+	for x := range store.SnapshotsByOpen.All(c, "open") {
 		if x.Account == c.Account {
 			open++
 		}

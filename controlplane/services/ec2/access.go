@@ -42,7 +42,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		r.existing("ipv6pool-ec2", ptr.Val(in.PoolId))
 		return r.out
 	}
-	types, _ := decided(name)
+	types := a.authorizedOn(name)
 	if len(types) > 0 {
 		r.readMembers(in)
 	}
@@ -53,7 +53,7 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		case t[0] == '?':
 			r.makesIfTagged(t[1:], nil)
 		case t == "*":
-			for _, taggable := range taggables {
+			for _, taggable := range resource.Taggables() {
 				r.withIDs(taggable.ResourceType, r.ids...)
 			}
 		default:
@@ -72,6 +72,24 @@ func (a *API) resources(c *action.Call, name string, in wire.Input) []wire.Resou
 		r.out = append(r.out, wire.Resource{ARN: "*"}) // otherwise the action itself would not be authorized
 	}
 	return r.out
+}
+
+// authorizedOn returns the resource types that an action is authorized on, from the Resource of its wire.Spec (Service
+// Authorization Reference, "Actions, resources, and condition keys for Amazon EC2"):
+//
+//	type     the request names resources of this type
+//	+type    the action creates a resource of this type
+//	?type    the same, but the resource is authorized only if the request tags it
+//	*        the request names resources of any type
+//	account  the action changes a setting of the account, and is authorized on "*"
+//
+// A read-only action without a Resource is also authorized on "*".
+func (a *API) authorizedOn(name string) []string {
+	action, err := a.env.Registry.Find(wire.EC2, name)
+	if err != nil || action.Resource == "account" {
+		return nil
+	}
+	return strings.Fields(action.Resource)
 }
 
 // readMembers fills in the ids and the tags of the request.
@@ -114,9 +132,9 @@ func (r *accessOf) named(resourceType string) {
 
 // withIDs adds the resources of a type. It skips the texts that are not ids of that type.
 func (r *accessOf) withIDs(resourceType string, texts ...string) {
-	i := slices.IndexFunc(taggables, func(t resource.Taggable) bool { return t.ResourceType == resourceType })
+	i := slices.IndexFunc(resource.Taggables(), func(t resource.Taggable) bool { return t.ResourceType == resourceType })
 	for _, id := range texts {
-		if taggables[i].Kind.Valid(id) {
+		if resource.Taggables()[i].Kind.Valid(id) {
 			r.existing(resourceType, id)
 		}
 	}

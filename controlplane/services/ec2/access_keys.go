@@ -131,7 +131,7 @@ var describers = map[string]describer{
 		k.set("Domain", "vpc")
 		k.set("PublicIpAddress", e.PublicIP.String())
 	}),
-	"instance-connect-endpoint": ofOwn(store.ConnectEndpoints, func(_ *accessOf, e *model.NATGateway, k conditionKeys) {
+	"instance-connect-endpoint": ofOwn(store.ConnectEndpoints, func(_ *accessOf, e *model.NetworkNode, k conditionKeys) {
 		k.set("SubnetID", e.Subnet)
 	}),
 	"vpc-endpoint": ofOwn(store.VPCEndpoints, func(_ *accessOf, e *model.VPCEndpoint, k conditionKeys) {
@@ -145,7 +145,7 @@ var describers = map[string]describer{
 		k.set("KeyPairName", p.Name)
 		k.set("KeyPairType", p.Type)
 	}),
-	"natgateway": ofOwn(store.NATGateways, func(r *accessOf, g *model.NATGateway, k conditionKeys) {
+	"natgateway": ofOwn(store.NATGateways, func(r *accessOf, g *model.NetworkNode, k conditionKeys) {
 		k.set("Vpc", r.arnOf("vpc", g.VPC))
 	}),
 	"network-acl": ofOwn(store.NetworkACLs, func(r *accessOf, n *model.NetworkACL, k conditionKeys) {

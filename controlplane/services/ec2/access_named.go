@@ -19,7 +19,7 @@ import (
 // the resource does not exist.
 func ResourceNamed(c *action.Call, name string) (wire.Resource, bool) {
 	id := name[strings.LastIndexByte(name, '/')+1:]
-	for _, t := range taggables {
+	for _, t := range resource.Taggables() {
 		if !t.Kind.Valid(id) {
 			continue
 		}
@@ -118,7 +118,7 @@ func (r *accessOf) volumesOf(instance string) []*model.Volume {
 	if ownRow(r, store.Instances, instance) == nil {
 		return nil
 	}
-	return slices.Collect(store.Volumes.By(r, "instance", instance))
+	return slices.Collect(store.VolumesByInstance.All(r, instance))
 }
 
 // snapshotSources returns the volumes that CreateSnapshots takes snapshots of.
@@ -154,7 +154,7 @@ func (r *accessOf) templateID(id, name *string) string {
 
 // addressNamed returns the caller's Elastic IP address in the member PublicIp, or nil.
 func (r *accessOf) addressNamed() *model.ElasticIP {
-	return ownRow(r, store.ElasticIPs, ptr.Val(store.ElasticIPs.First(r, "public", r.field("PublicIp"))).ID)
+	return ownRow(r, store.ElasticIPs, ptr.Val(store.ElasticIPsByPublic.First(r, r.field("PublicIp"))).ID)
 }
 
 // idByName returns the id of the resource of a type that the request identifies by its name, or "".
@@ -163,7 +163,7 @@ func (r *accessOf) idByName(resourceType string) string {
 	case "key-pair":
 		return ptr.Val(keyPairNamed(r.Call, r.field("KeyName"))).ID
 	case "placement-group":
-		return ptr.Val(store.PlacementGroups.First(r, "name", store.Key(r.Account, r.Region, r.field("GroupName")))).ID
+		return ptr.Val(store.PlacementGroupsByName.First(r, store.Key(r.Account, r.Region, r.field("GroupName")))).ID
 	case "launch-template":
 		return ptr.Val(templateNamed(r.Call, r.field("LaunchTemplateName"))).ID
 	case "elastic-ip":
@@ -171,7 +171,7 @@ func (r *accessOf) idByName(resourceType string) string {
 	case "security-group":
 		if name := r.field("GroupName"); name != "" {
 			inVPC := ptr.Val(vpc.FindDefaultVPC(r, r.Account, r.Region)).ID
-			return ptr.Val(store.SecurityGroups.First(r, "name", store.Key(inVPC, name))).ID
+			return ptr.Val(store.SecurityGroupsByName.First(r, store.Key(inVPC, name))).ID
 		}
 	}
 	return ""
@@ -182,11 +182,11 @@ func behind(c *action.Call, id string) (out []string) {
 	prefix, _, _ := strings.Cut(id, "-")
 	switch {
 	case strings.HasPrefix(id, ids.AddressAssoc+"-"):
-		if e := store.ElasticIPs.First(c, "association", id); e != nil {
+		if e := store.ElasticIPsByAssociation.First(c, id); e != nil {
 			out = append(out, e.ID, e.Interface)
 		}
 	case strings.HasPrefix(id, ids.Attachment+"-"):
-		for i := range resource.OwnedRows(store.Interfaces)(c) {
+		for i := range resource.OwnedRows(store.InterfacesByAccount)(c) {
 			if i.AttachmentID == id {
 				out = append(out, i.ID, i.Instance)
 			}
@@ -204,11 +204,11 @@ func behind(c *action.Call, id string) (out []string) {
 			out = append(out, n.ID, subnet)
 		}
 	case strings.HasPrefix(id, ids.ProfileAssoc+"-"):
-		if i := store.Instances.First(c, "profile", store.Key(c.Account, c.Region, id)); i != nil {
+		if i := store.InstancesByProfile.First(c, store.Key(c.Account, c.Region, id)); i != nil {
 			out = append(out, i.ID)
 		}
 	case strings.HasPrefix(id, ids.VPCCIDRAssoc+"-"):
-		for v := range resource.OwnedRows(store.VPCs)(c) {
+		for v := range resource.OwnedRows(store.VPCsByAccount)(c) {
 			if slices.ContainsFunc(v.Secondary, func(b model.CIDRBlock) bool { return b.ID == id }) ||
 				slices.ContainsFunc(v.IPv6Blocks, func(b model.IPv6Block) bool { return b.ID == id }) {
 				out = append(out, v.ID)

@@ -47,7 +47,7 @@ func (r *accessOf) passesRole(role *string, service, resourceType string) {
 	}
 	a, isARN := arn.Parse(text)
 	name := text[strings.LastIndexByte(text, '/')+1:]
-	switch found := store.Identities.First(r, "name", store.IAMName(r.Account, model.IAMRole, name)); {
+	switch found := store.IdentitiesByName.First(r, store.IAMName(r.Account, model.IAMRole, name)); {
 	case found != nil && (!isARN || a.Account == r.Account):
 		text = found.ARN() // with the role's path and its own spelling
 	case !isARN:

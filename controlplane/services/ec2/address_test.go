@@ -93,7 +93,7 @@ func TestElasticIPThroughALife(t *testing.T) {
 	if again := *ok[gen.AssociateAddressResult](c, "AssociateAddress", "AllocationId", eip, "InstanceId", i).AssociationId; again != association {
 		t.Errorf("associated again as %s", again)
 	}
-	if v := store.Interfaces.First(c.db.Stale(), "public", auto); v != nil {
+	if v := store.InterfacesByPublic.First(c.db.Stale(), auto); v != nil {
 		t.Errorf("the address that the instance had is still %s's", v.ID)
 	}
 	c.fails("InvalidIPAddress.InUse", "Address "+ip+" is in use.", "ReleaseAddress", "AllocationId", eip)

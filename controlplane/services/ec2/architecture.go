@@ -19,7 +19,7 @@ const archX86, archARM = string(cpuarch.X86), string(cpuarch.ARM64)
 
 // zoneHosts reports whether a zone of the caller's region has a host for an architecture, and whether it has any host.
 func zoneHosts(c *action.Call, zone, arch string) (suitable, some bool) {
-	for h := range store.Hosts.By(c, "zone", store.Key(c.Region, zone)) {
+	for h := range store.HostsByZone.All(c, store.Key(c.Region, zone)) {
 		if some = true; (h.Arch == archARM) == (arch == archARM) && h.RunsGuests() {
 			return true, true
 		}

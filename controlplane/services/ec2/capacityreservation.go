@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -33,22 +34,22 @@ const (
 )
 
 func (a *API) registerCapacityReservations(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateCapacityReservation", Mutates: true, Resource: "capacity-reservation",
+	wire.Handle(r, wire.Spec{Name: "CreateCapacityReservation", Resource: "+capacity-reservation", Mutates: true,
 		Partial: "Linux/UNIX and Windows only; no placement groups"}, a.createCapacityReservation)
 	wire.Check(r, "CreateCapacityReservation", checkCreateCapacity)
 	wire.Replay(r, "CreateCapacityReservation", func(c *action.Call, id string) (*gen.CreateCapacityReservationResult, error) {
 		row := store.CapacityReservations.Get(c, id)
 		if row == nil {
-			return nil, resource.CapacityReservationKind.NotFound(id)
+			return nil, resource.CapacityReservations.Kind.NotFound(id)
 		}
 		return &gen.CreateCapacityReservationResult{CapacityReservation: toCapacityReservation(row)}, nil
 	})
-	wire.Handle(r, wire.Spec{Name: "ModifyCapacityReservation", Mutates: true, Resource: "capacity-reservation"}, a.modifyCapacityReservation)
+	wire.Handle(r, wire.Spec{Name: "ModifyCapacityReservation", Resource: "capacity-reservation", Mutates: true}, a.modifyCapacityReservation)
 	wire.Check(r, "ModifyCapacityReservation", checkModifyCapacity)
-	wire.Handle(r, wire.Spec{Name: "CancelCapacityReservation", Mutates: true, Resource: "capacity-reservation"}, a.cancelCapacityReservation)
-	wire.Handle(r, wire.Spec{Name: "DescribeCapacityReservations", Resource: "capacity-reservation"}, a.describeCapacityReservations)
+	wire.Handle(r, wire.Spec{Name: "CancelCapacityReservation", Resource: "capacity-reservation", Mutates: true}, a.cancelCapacityReservation)
+	wire.Handle(r, wire.Spec{Name: "DescribeCapacityReservations"}, a.describeCapacityReservations)
 	wire.Handle(r, wire.Spec{Name: "GetCapacityReservationUsage", Resource: "capacity-reservation"}, a.getCapacityUsage)
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCapacityReservationAttributes", Mutates: true, Resource: "instance"}, a.modifyInstanceReservation)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCapacityReservationAttributes", Resource: "instance capacity-reservation", Mutates: true}, a.modifyInstanceReservation)
 }
 
 func checkCreateCapacity(in *gen.CreateCapacityReservationRequest) error {
@@ -111,7 +112,7 @@ func (a *API) createCapacityReservation(c *action.Call, in *gen.CreateCapacityRe
 			"GPUs or other host devices. Use a Dedicated Host, or ask the operator of this cloud to grant you a device.", instanceType.Name)
 	}
 	if *in.InstancePlatform == windows {
-		if err := checkWindows(c.Knows(10), instanceType.Arch); err != nil {
+		if err := checkWindows(c.Knows(schema.Windows), instanceType.Arch); err != nil {
 			return nil, err
 		}
 	}
@@ -206,7 +207,7 @@ func activeReservation(c *action.Call, id *string) (*model.CapacityReservation, 
 // changeableReservation returns an active reservation that the caller may modify or cancel.
 func changeableReservation(c *action.Call, id *string) (*model.CapacityReservation, error) {
 	row, err := activeReservation(c, id)
-	if err == nil && store.Commitments.Has(c, "reservation", row.ID) {
+	if err == nil && store.CommitmentsByReservation.Has(c, row.ID) {
 		err = apierr.New("OperationNotPermitted", "The Capacity Reservation '%s' belongs to a Reserved Instance, and ends with it.", row.ID)
 	}
 	return row, err
@@ -336,7 +337,7 @@ func addSlots(c *action.Call, p model.Placement, instanceType *InstanceType, pla
 		r.SlotsOnly = true
 	case p.Preference == "none" || p.Tenancy == resource.TenancyHost:
 	default:
-		for row := range resource.OwnedRows(store.CapacityReservations)(c) {
+		for row := range resource.OwnedRows(store.CapacityReservationsByAccount)(c) {
 			if row.Match == matchOpen && fits(row) {
 				add(row)
 			}

@@ -2,11 +2,15 @@ package ec2_test
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/commitment"
@@ -47,7 +51,7 @@ func TestEveryActionByCLI(t *testing.T) {
 	}
 	c.update(func(tx *store.Tx) error { return commitment.Offer(tx, offering) })
 	values := append(c.clientVPNValues(t), "balancer="+balancer.ID, "image="+c.image, "account="+me, "other="+other, "region="+region, "key_file="+key)
-	wantCalled := testkit.CLIScript(t, clientEnv(t), address, "testdata/cli.txt", values...)
+	wantCalled := testkit.CLIScript(t, clientEnv(t), address, c.scriptWithResources(t), values...)
 	for i := range store.Instances.List(c.db.Stale()) {
 		if i.RebootCount != 1 {
 			t.Errorf("%s was rebooted %d times", i.ID, i.RebootCount) // no answer shows it
@@ -58,4 +62,26 @@ func TestEveryActionByCLI(t *testing.T) {
 			wantCalled(a.Service, a.Name)
 		}
 	}
+}
+
+// scriptWithResources returns a file with testdata/cli.txt and the commands of package resources, and sets their quotas.
+func (c *cloud) scriptWithResources(t *testing.T) string {
+	for _, line := range resources.Section("quotas") {
+		var q quota.Quota
+		var limit int
+		if _, err := fmt.Sscan(line, &q.Name, &limit); err != nil {
+			t.Fatalf("%q: %v", line, err)
+		}
+		c.update(func(tx *store.Tx) error { return quota.Grant(tx, me, region, &q, limit) })
+	}
+
+	file := filepath.Join(t.TempDir(), "cli.txt")
+	script, err := os.ReadFile("testdata/cli.txt")
+	if err == nil {
+		err = os.WriteFile(file, append(script, strings.Join(resources.Section("cli"), "\n")...), 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return file
 }

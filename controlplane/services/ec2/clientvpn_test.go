@@ -312,7 +312,7 @@ func (c *cloud) clientVPNValues(t *testing.T) []string {
 	ca, own := succeeds[*vpnca.Authority](t)(vpnca.New("test")), model.Owned{Account: c.account, Region: c.region}
 	certificate := &model.Certificate{ID: own.ARNOf("acm", "certificate/vpn"), Owned: own, Leaf: string(ca.PEM)}
 	e := &model.ClientVPNEndpoint{ID: ids.New(ids.ClientVPN), Owned: own}
-	node := &model.NATGateway{ID: ids.New(ids.ClientVPNAssoc), Owned: own, ClientVPN: e.ID, Host: "host-vpn", State: model.NATAvailable}
+	node := &model.NetworkNode{ID: ids.New(ids.ClientVPNAssoc), Owned: own, ClientVPN: e.ID, Host: "host-vpn", State: model.NATAvailable}
 	c.update(func(tx *store.Tx) error {
 		return errors.Join(store.Certificates.Put(tx, certificate), store.ClientVPNEndpoints.Put(tx, e), store.ClientVPNNodes.Put(tx, node))
 	})

@@ -226,7 +226,7 @@ func attachmentsNow(r store.Reader, i *model.Instance) (out []lifecycle.Attachme
 		eni := store.Interfaces.Get(r, id)
 		out = append(out, lifecycle.AttachmentReport{ID: eni.AttachmentID, Gone: eni.Leaving != model.LeaveNot})
 	}
-	for v := range store.Volumes.By(r, "instance", i.ID) {
+	for v := range store.VolumesByInstance.All(r, i.ID) {
 		if v.Attachment != "" {
 			out = append(out, lifecycle.AttachmentReport{ID: v.Attachment, Gone: v.Leaving != model.LeaveNot})
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -48,7 +49,7 @@ func changeCPU(c *action.Call, t *InstanceType, o model.CPUOptions, in *gen.CpuO
 		}
 	}
 	o.Nested = cmp.Or(ptr.Val(in.NestedVirtualization), o.Nested)
-	if o = t.fitCPU(o); !o.IsDefault() && !c.Knows(6) {
+	if o = t.fitCPU(o); !o.IsDefault() && !c.Knows(schema.GuestHardware) {
 		return o, store.ErrUpgrading
 	}
 	return o, nil

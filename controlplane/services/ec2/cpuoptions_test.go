@@ -156,7 +156,7 @@ func TestLaunchesWithCPUOptionsAreNotFast(t *testing.T) {
 	c.hostOffers(model.FeatureHardware)
 	ok[gen.EnableFastLaunchResult](c, "EnableFastLaunch", "ImageId", c.image)
 	c.update(func(tx *store.Tx) error {
-		return lifecycle.ReportTemplate(tx, store.FastLaunches.First(tx, "region", region).ID, "")
+		return lifecycle.ReportTemplate(tx, store.FastLaunchesByRegion.First(tx, region).ID, "")
 	})
 	plain, custom := c.run("InstanceType", "t3.micro"), c.run("InstanceType", "t3.micro", "CpuOptions.NestedVirtualization", "disabled")
 	if c.row(plain).Memory == "" || c.row(custom).Memory != "" {

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
 )
 
 // TestDocumentedFilters: each filter that AWS documents for an action is known, with a value
@@ -19,7 +21,7 @@ func TestDocumentedFilters(t *testing.T) {
 		t.Fatal(err)
 	}
 	documented := map[string][]string{}
-	for line := range strings.Lines(string(file)) {
+	for _, line := range append(strings.Split(string(file), "\n"), resources.Section("filters")...) {
 		if f := strings.Fields(line); len(f) > 0 && f[0] != "#" {
 			documented[f[0]] = f[1:]
 		}

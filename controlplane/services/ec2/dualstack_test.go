@@ -302,11 +302,7 @@ func TestIPv6PathAnalysis(t *testing.T) {
 
 func TestIPv6BlocksWaitForTheUpgrade(t *testing.T) {
 	c := newCloud(t)
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: 10, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(10)
 	if _, _, err := c.raw("CreateVpc", "CidrBlock", "10.0.0.0/16", "AmazonProvidedIpv6CidrBlock", "true"); !errors.Is(err, store.ErrUpgrading) {
 		t.Errorf("CreateVpc: %v", err)
 	}

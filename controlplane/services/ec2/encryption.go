@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -20,21 +21,20 @@ import (
 )
 
 func (a *API) registerEncryption(r *wire.Registry[*action.Call]) {
-	change := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "account", Mutates: true} }
-	wire.Handle(r, wire.Spec{Name: "GetEbsEncryptionByDefault", Resource: "account"}, func(c *action.Call, _ *gen.GetEbsEncryptionByDefaultRequest) (*gen.GetEbsEncryptionByDefaultResult, error) {
+	wire.Handle(r, wire.Spec{Name: "GetEbsEncryptionByDefault"}, func(c *action.Call, _ *gen.GetEbsEncryptionByDefaultRequest) (*gen.GetEbsEncryptionByDefaultResult, error) {
 		return &gen.GetEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(ebsDefaults(c).Encrypted)}, nil
 	})
-	wire.Handle(r, change("EnableEbsEncryptionByDefault"), func(c *action.Call, _ *gen.EnableEbsEncryptionByDefaultRequest) (*gen.EnableEbsEncryptionByDefaultResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableEbsEncryptionByDefault", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.EnableEbsEncryptionByDefaultRequest) (*gen.EnableEbsEncryptionByDefaultResult, error) {
 		return &gen.EnableEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(true)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.Encrypted = true })
 	})
-	wire.Handle(r, change("DisableEbsEncryptionByDefault"), func(c *action.Call, _ *gen.DisableEbsEncryptionByDefaultRequest) (*gen.DisableEbsEncryptionByDefaultResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableEbsEncryptionByDefault", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.DisableEbsEncryptionByDefaultRequest) (*gen.DisableEbsEncryptionByDefaultResult, error) {
 		return &gen.DisableEbsEncryptionByDefaultResult{EbsEncryptionByDefault: new(false)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.Encrypted = false })
 	})
-	wire.Handle(r, wire.Spec{Name: "GetEbsDefaultKmsKeyId", Resource: "account"}, func(c *action.Call, _ *gen.GetEbsDefaultKmsKeyIdRequest) (*gen.GetEbsDefaultKmsKeyIdResult, error) {
+	wire.Handle(r, wire.Spec{Name: "GetEbsDefaultKmsKeyId"}, func(c *action.Call, _ *gen.GetEbsDefaultKmsKeyIdRequest) (*gen.GetEbsDefaultKmsKeyIdResult, error) {
 		return &gen.GetEbsDefaultKmsKeyIdResult{KmsKeyId: new(cmp.Or(ebsDefaults(c).KMSKey, envelope.EBSAlias))}, nil
 	})
-	wire.Handle(r, change("ModifyEbsDefaultKmsKeyId"), a.modifyDefaultKey)
-	wire.Handle(r, change("ResetEbsDefaultKmsKeyId"), func(c *action.Call, _ *gen.ResetEbsDefaultKmsKeyIdRequest) (*gen.ResetEbsDefaultKmsKeyIdResult, error) {
+	wire.Handle(r, wire.Spec{Name: "ModifyEbsDefaultKmsKeyId", Resource: "account", Mutates: true}, a.modifyDefaultKey)
+	wire.Handle(r, wire.Spec{Name: "ResetEbsDefaultKmsKeyId", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.ResetEbsDefaultKmsKeyIdRequest) (*gen.ResetEbsDefaultKmsKeyIdResult, error) {
 		return &gen.ResetEbsDefaultKmsKeyIdResult{KmsKeyId: new(envelope.EBSAlias)}, changeEBSDefaults(c, func(d *model.EBSDefaults) { d.KMSKey = "" })
 	})
 }
@@ -68,7 +68,7 @@ func callersAccount(c *action.Call) model.Account {
 }
 
 func changeEBSDefaults(c *action.Call, change func(*model.EBSDefaults)) error {
-	if !c.Knows(2) {
+	if !c.Knows(schema.Encryption) {
 		return store.ErrUpgrading
 	}
 	next := callersAccount(c)
@@ -105,7 +105,7 @@ func (a *API) under(c *action.Call, e encryption, from *model.Snapshot, copied b
 	switch {
 	case !e.encrypts(c, from):
 		return nil, nil
-	case !c.Knows(2):
+	case !c.Knows(schema.Encryption):
 		return nil, store.ErrUpgrading
 	case e.key != "" && e.key != envelope.EBSAlias:
 		return namedKey(c, e.key)

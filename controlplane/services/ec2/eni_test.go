@@ -49,7 +49,7 @@ func (c *cloud) natInterface(subnet string) string {
 	c.update(func(tx *store.Tx) error {
 		row := *store.Interfaces.Get(tx, id)
 		row.Kind = "nat_gateway"
-		gateway := &model.NATGateway{ID: ids.New(ids.NATGateway), Owned: row.Owned, VPC: row.VPC, Subnet: subnet, Interface: id, State: model.NATAvailable}
+		gateway := &model.NetworkNode{ID: ids.New(ids.NATGateway), Owned: row.Owned, VPC: row.VPC, Subnet: subnet, Interface: id, State: model.NATAvailable}
 		return errors.Join(store.Interfaces.Put(tx, &row), store.NATGateways.Put(tx, gateway))
 	})
 	return id
@@ -432,7 +432,7 @@ func TestAddressesHaveOneHolder(t *testing.T) {
 		var subnet string
 		c.update(func(tx *store.Tx) error {
 			var vpc string
-			for v := range store.VPCs.By(tx, "account", me) {
+			for v := range store.VPCsByAccount.All(tx, me) {
 				vpc = v.ID
 			}
 			subnet = ids.New(ids.Subnet)
@@ -442,7 +442,7 @@ func TestAddressesHaveOneHolder(t *testing.T) {
 		address := rapid.Custom(func(t *rapid.T) string { return c.subnetAddress(subnet, rapid.IntRange(0, 33).Draw(t, "address")) })
 		for range rapid.IntRange(5, 40).Draw(rt, "steps") {
 			var enis, attachments []string
-			for n := range store.Interfaces.By(c.db.Stale(), "subnet", subnet) {
+			for n := range store.InterfacesBySubnet.All(c.db.Stale(), subnet) {
 				enis = append(enis, n.ID)
 				if n.AttachmentID != "" {
 					attachments = append(attachments, n.AttachmentID)
@@ -479,7 +479,7 @@ func TestAddressesHaveOneHolder(t *testing.T) {
 
 func holdsOnce(t *rapid.T, c *cloud, subnet string) {
 	holder, attached := map[netip.Addr]string{}, map[string]string{}
-	for n := range store.Interfaces.By(c.db.Stale(), "subnet", subnet) {
+	for n := range store.InterfacesBySubnet.All(c.db.Stale(), subnet) {
 		for _, a := range n.PrivateIPs() {
 			if holder[a] != "" {
 				t.Fatalf("%s is %s's and %s's", a, holder[a], n.ID)

@@ -25,17 +25,17 @@ const (
 const fastLaunchType, fastLaunchTypeARM = "t3.micro", "t4g.micro"
 
 func (a *API) registerFastLaunch(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "EnableFastLaunch", Mutates: true, Resource: "image"}, a.enableFastLaunch)
+	wire.Handle(r, wire.Spec{Name: "EnableFastLaunch", Resource: "image launch-template", Mutates: true}, a.enableFastLaunch)
 	wire.Check(r, "EnableFastLaunch", func(in *gen.EnableFastLaunchRequest) error {
 		return resource.CheckOneOf("resourceType", in.ResourceType, "snapshot")
 	})
-	wire.Handle(r, wire.Spec{Name: "DisableFastLaunch", Mutates: true, Resource: "image"}, a.disableFastLaunch)
-	wire.Handle(r, wire.Spec{Name: "DescribeFastLaunchImages", Resource: "image"}, a.describeFastLaunches)
+	wire.Handle(r, wire.Spec{Name: "DisableFastLaunch", Resource: "image", Mutates: true}, a.disableFastLaunch)
+	wire.Handle(r, wire.Spec{Name: "DescribeFastLaunchImages"}, a.describeFastLaunches)
 }
 
 // fastLaunchOf returns the caller's fast launch of an image, or nil.
 func fastLaunchOf(c *action.Call, image string) *model.FastLaunch {
-	if f := store.FastLaunches.First(c, "image", store.Key(c.Account, image)); f != nil && f.Region == c.Region {
+	if f := store.FastLaunchesByImage.First(c, store.Key(c.Account, image)); f != nil && f.Region == c.Region {
 		return f
 	}
 	return nil
@@ -66,7 +66,7 @@ func (a *API) enableFastLaunch(c *action.Call, in *gen.EnableFastLaunchRequest) 
 		f.TargetCount = ptr.Or(s.TargetResourceCount, f.TargetCount)
 	}
 	switch old := fastLaunchOf(c, image.ID); {
-	case old == nil && len(slices.Collect(resource.OwnedRows(store.FastLaunches)(c))) >= maxFastLaunches:
+	case old == nil && len(slices.Collect(resource.OwnedRows(store.FastLaunchesByAccount)(c))) >= maxFastLaunches:
 		return nil, apierr.New("ResourceLimitExceeded",
 			"Fast launch is already enabled for the maximum of %d images. Disable it for another image first.", maxFastLaunches)
 	case old == nil:
@@ -156,8 +156,8 @@ func (a *API) disableFastLaunch(c *action.Call, in *gen.DisableFastLaunchRequest
 }
 
 var fastLaunches = resource.Listing[*model.FastLaunch]{
-	Action: "DescribeFastLaunchImages", Kind: resource.ImageKind, ID: func(f *model.FastLaunch) string { return f.ID },
-	Limits: wire.PageLimits{Min: 1, Max: 200}, Rows: resource.OwnedRows(store.FastLaunches),
+	Action: "DescribeFastLaunchImages", Kind: resource.Images.Kind, ID: func(f *model.FastLaunch) string { return f.ID },
+	Limits: wire.PageLimits{Min: 1, Max: 200}, Rows: resource.OwnedRows(store.FastLaunchesByAccount),
 	Filters: wire.FilterTable[*model.FastLaunch]{Fields: map[string]func(*model.FastLaunch) []string{
 		"owner-id":      func(f *model.FastLaunch) []string { return resource.StringValue(f.Account) },
 		"resource-type": resource.ConstantValue[*model.FastLaunch]("snapshot"),

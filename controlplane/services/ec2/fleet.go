@@ -25,10 +25,10 @@ const maxFleets, maxOverrides, maxFleetSize = 1000, 300, 1000
 var fleetTags = map[bool]string{false: "aws:ec2:fleet-id", true: "aws:ec2spot:fleet-request-id"}
 
 func (a *API) registerFleets(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateFleet", Mutates: true, Resource: "fleet", Partial: "no total prices or rebalancing"}, a.createFleet)
-	wire.Handle(r, wire.Spec{Name: "ModifyFleet", Mutates: true, Resource: "fleet"}, a.modifyFleet)
-	wire.Handle(r, wire.Spec{Name: "DeleteFleets", Mutates: true, Resource: "fleet"}, deleteFleets)
-	wire.Handle(r, wire.Spec{Name: "DescribeFleets", Resource: "fleet"}, describeFleets)
+	wire.Handle(r, wire.Spec{Name: "CreateFleet", Resource: "+fleet", Mutates: true, Partial: "no total prices or rebalancing"}, a.createFleet)
+	wire.Handle(r, wire.Spec{Name: "ModifyFleet", Resource: "fleet", Mutates: true}, a.modifyFleet)
+	wire.Handle(r, wire.Spec{Name: "DeleteFleets", Resource: "fleet", Mutates: true}, deleteFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeFleets"}, describeFleets)
 	wire.Handle(r, wire.Spec{Name: "DescribeFleetInstances", Resource: "fleet"}, describeFleetInstances)
 }
 
@@ -77,7 +77,7 @@ func (a *API) createFleet(c *action.Call, request *gen.CreateFleetRequest) (*gen
 	if err := cmp.Or(err, a.setFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
-	if store.Fleets.Count(c, "account", c.Account) >= maxFleets {
+	if store.FleetsByAccount.Count(c, c.Account) >= maxFleets {
 		return nil, apierr.New("ResourceCountExceeded",
 			"You have reached the limit of %d fleets. Fleets that were deleted in the last four hours count toward the limit.", maxFleets)
 	}
@@ -123,7 +123,7 @@ func getFleet(c *action.Call, id string) (*model.Fleet, error) {
 	if f, ok := resource.OwnedByID(store.Fleets)(c, id); ok {
 		return new(*f), nil
 	}
-	return nil, cmp.Or(resource.FleetKind.Check(id), resource.FleetKind.NotFound(id))
+	return nil, cmp.Or(resource.Fleets.Kind.Check(id), resource.Fleets.Kind.NotFound(id))
 }
 
 func (a *API) modifyFleet(c *action.Call, in *gen.ModifyFleetRequest) (*gen.ModifyFleetResult, error) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -148,7 +149,7 @@ func checkFleetOption(c *action.Call, o fleetOption, unit string) error {
 	q := o.requirements(c)
 	newer := q != nil || o.KeyName != nil || o.IamInstanceProfile != nil || o.MetadataOptions != nil || len(o.BlockDeviceMappings) > 0
 	switch {
-	case newer && !c.Knows(9): // older servers would ignore these members
+	case newer && !c.Knows(schema.LaunchOptions): // older servers would ignore these members
 		return store.ErrUpgrading
 	case q != nil && o.request().InstanceType != nil:
 		return apierr.New("InvalidParameterCombination", "Specify either an instance type or instance requirements, not both.")

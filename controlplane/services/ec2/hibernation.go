@@ -6,6 +6,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -28,7 +29,7 @@ func checkFeatures(c *action.Call, t *InstanceType, hibernation bool) error {
 	switch {
 	case hibernation && !t.hibernates():
 		return apierr.New("UnsupportedHibernationConfiguration", "The instance type %s does not support hibernation. Choose one with at most %d GiB of memory, no instance store and no GPU or other host device.", t.Name, maxHibernatedMiB>>10)
-	case (hibernation || t.Store.Disks > 0) && !c.Knows(4):
+	case (hibernation || t.Store.Disks > 0) && !c.Knows(schema.Hibernation):
 		return store.ErrUpgrading
 	}
 	return checkCoresKnown(c, t)
@@ -40,7 +41,7 @@ func settledGuest(c *action.Call, i *model.Instance) bool {
 	if b == nil || b.Phase != model.PhaseRunning || lifecycle.IncomingMigration(c, i.ID) != nil || lifecycle.ReplacingRoot(c, i.ID) != nil {
 		return false
 	}
-	for v := range store.Volumes.By(c, "instance", i.ID) {
+	for v := range store.VolumesByInstance.All(c, i.ID) {
 		if v.Arriving || v.Leaving != model.LeaveNot || v.Change.Running() {
 			return false
 		}

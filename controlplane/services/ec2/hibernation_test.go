@@ -89,7 +89,7 @@ func TestWhichLaunchesAreFast(t *testing.T) {
 		t.Error("before any host has the template")
 	}
 	c.update(func(tx *store.Tx) error {
-		return lifecycle.ReportTemplate(tx, store.FastLaunches.First(tx, "region", region).ID, "")
+		return lifecycle.ReportTemplate(tx, store.FastLaunchesByRegion.First(tx, region).ID, "")
 	})
 	if !fast(c) || fast(c.as(other, region)) {
 		t.Error("a template is for its account, and no other")

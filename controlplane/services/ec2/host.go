@@ -20,17 +20,17 @@ import (
 
 func (a *API) registerDedicatedHosts(r *wire.Registry[*action.Call]) {
 	const recovery = "HostRecovery and HostMaintenance are stored but have no effect"
-	wire.Handle(r, wire.Spec{Name: "AllocateHosts", Mutates: true, Resource: "dedicated-host", Partial: recovery}, a.allocateHosts)
+	wire.Handle(r, wire.Spec{Name: "AllocateHosts", Resource: "+dedicated-host", Mutates: true, Partial: recovery}, a.allocateHosts)
 	wire.Check(r, "AllocateHosts", checkAllocateHosts)
-	wire.Handle(r, wire.Spec{Name: "ReleaseHosts", Mutates: true, Resource: "dedicated-host"}, a.releaseHosts)
-	wire.Handle(r, wire.Spec{Name: "ModifyHosts", Mutates: true, Resource: "dedicated-host", Partial: recovery}, a.modifyHosts)
+	wire.Handle(r, wire.Spec{Name: "ReleaseHosts", Resource: "dedicated-host", Mutates: true}, a.releaseHosts)
+	wire.Handle(r, wire.Spec{Name: "ModifyHosts", Resource: "dedicated-host", Mutates: true, Partial: recovery}, a.modifyHosts)
 	wire.Check(r, "ModifyHosts", func(in *gen.ModifyHostsRequest) error {
 		if in.InstanceType != nil && in.InstanceFamily != nil {
 			return typeOrFamily()
 		}
 		return nil
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeHosts", Resource: "dedicated-host"}, a.describeHosts)
+	wire.Handle(r, wire.Spec{Name: "DescribeHosts"}, a.describeHosts)
 }
 
 func typeOrFamily() error {
@@ -86,7 +86,7 @@ func (a *API) allocateHosts(c *action.Call, in *gen.AllocateHostsRequest) (*gen.
 		return nil, err
 	}
 	n := int(ptr.Or(in.Quantity, 1))
-	if err := a.cloud.CheckQuota(c, quotaHosts, resource.Count(resource.OwnedRows(store.DedicatedHosts)(c), func(d *model.DedicatedHost) bool { return d.Released.IsZero() }), n); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaHosts, resource.Count(resource.OwnedRows(store.DedicatedHostsByAccount)(c), func(d *model.DedicatedHost) bool { return d.Released.IsZero() }), n); err != nil {
 		return nil, err
 	}
 	place, why := scheduler.Place(lifecycle.View(c, c.Region, a.deps.Placement), scheduler.Request{
@@ -136,7 +136,7 @@ func hostState(r store.Reader, d *model.DedicatedHost) string {
 
 // boots yields what is on a Dedicated Host.
 func boots(r store.Reader, d *model.DedicatedHost) iter.Seq[*model.Boot] {
-	return resource.Where(store.Boots.By(r, "host", d.Host), func(b *model.Boot) bool { return d.Host != "" && b.Phase < model.PhaseEnded })
+	return resource.Where(store.BootsByHost.All(r, d.Host), func(b *model.Boot) bool { return d.Host != "" && b.Phase < model.PhaseEnded })
 }
 
 // each does something to each of some Dedicated Hosts, and says how it went.
@@ -215,7 +215,7 @@ func supports(d *model.DedicatedHost, t *InstanceType) bool {
 // hostsFor returns the hosts on which an instance with the tenancy host may be.
 func hostsFor(c *action.Call, p model.Placement, instanceType *InstanceType) []string {
 	out := []string{}
-	for d := range resource.OwnedRows(store.DedicatedHosts)(c) {
+	for d := range resource.OwnedRows(store.DedicatedHostsByAccount)(c) {
 		named := p.HostID == d.ID
 		if named || p.HostID == "" && d.AutoPlacement == "on" {
 			if supports(d, instanceType) && hostState(c, d) == "available" {

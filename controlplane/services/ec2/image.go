@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -23,13 +24,13 @@ import (
 )
 
 func (a *API) registerImages(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeImages", Resource: "image"}, a.describeImages)
-	wire.Handle(r, wire.Spec{Name: "DeregisterImage", Mutates: true, Resource: "image"}, a.deregisterImage)
+	wire.Handle(r, wire.Spec{Name: "DescribeImages"}, a.describeImages)
+	wire.Handle(r, wire.Spec{Name: "DeregisterImage", Resource: "image", Mutates: true}, a.deregisterImage)
 	wire.Handle(r, wire.Spec{Name: "DescribeImageAttribute", Resource: "image"}, a.describeImageAttribute)
-	wire.Handle(r, wire.Spec{Name: "ModifyImageAttribute", Mutates: true, Resource: "image"}, a.modifyImageAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifyImageAttribute", Resource: "image", Mutates: true}, a.modifyImageAttribute)
 	a.registerRegisterImage(r)
 	a.registerCreateImage(r)
-	wire.Handle(r, wire.Spec{Name: "CopyImage", Mutates: true, Resource: "image", Partial: "no encrypted copies of imported files"}, a.copyImage)
+	wire.Handle(r, wire.Spec{Name: "CopyImage", Resource: "+image +snapshot", Mutates: true, Partial: "no encrypted copies of imported files"}, a.copyImage)
 	wire.Check(r, "CopyImage", checkCopyImage)
 	a.registerImageStates(r)
 	a.registerImageTasks(r)
@@ -73,7 +74,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 	if err := checkImageName(in.Name); err != nil {
 		return nil, err
 	}
-	for i := range store.Images.By(tx, "name", store.Key(in.Owner.Account, in.Owner.Region, in.Name)) {
+	for i := range store.ImagesByName.All(tx, store.Key(in.Owner.Account, in.Owner.Region, in.Name)) {
 		switch {
 		case i.State != imageAvailable && i.State != lifecycle.ImagePending:
 		case in.Digest != "" && i.Digest == in.Digest && i.ISO && !in.ISO:
@@ -103,7 +104,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 		return nil, err
 	}
 	if in.ISO {
-		if !tx.Knows(10) {
+		if !tx.Knows(schema.Peripherals) {
 			return nil, store.ErrUpgrading
 		}
 		i.ISO, i.Hardware = true, model.HardwareCompatible
@@ -120,7 +121,7 @@ func RegisterLocalImage(tx *store.Tx, in LocalImage) (*model.Image, error) {
 
 // imageNameIsFree refuses the name of another image of the caller's.
 func imageNameIsFree(c *action.Call, name string) error {
-	for i := range store.Images.By(c, "name", store.Key(c.Account, c.Region, name)) {
+	for i := range store.ImagesByName.All(c, store.Key(c.Account, c.Region, name)) {
 		if i.State != imageDeregistered {
 			return apierr.New("InvalidAMIName.Duplicate", "AMI name %s is already in use by AMI %s", apierr.Clip(name), i.ID)
 		}
@@ -157,7 +158,7 @@ func noImage(missing ...string) error {
 // getImage returns an image that the caller may see.
 func getImage(c *action.Call, id string) (*model.Image, error) {
 	if !ids.Valid(ids.Image, id) {
-		return nil, resource.ImageKind.Check(id)
+		return nil, resource.Images.Kind.Check(id)
 	}
 	i := store.Images.Get(c.Tx, id)
 	switch {
@@ -304,7 +305,7 @@ func (a *API) describeImages(c *action.Call, in *gen.DescribeImagesRequest) (*ge
 	}
 	lookup := imageLookup{c: c, in: in, operator: a.env.Operator, match: match}
 	l := resource.Listing[*imageRow]{
-		Action: "DescribeImages", Kind: resource.ImageKind, ID: func(i *imageRow) string { return i.ID + i.suffix },
+		Action: "DescribeImages", Kind: resource.Images.Kind, ID: func(i *imageRow) string { return i.ID + i.suffix },
 		Limits: wire.PageLimits{Min: 1, Max: 1000}, Rows: lookup.rows,
 	}
 	rows, next, err := l.Page(c, nil, nil, in.MaxResults, in.NextToken)

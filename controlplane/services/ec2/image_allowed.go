@@ -13,25 +13,25 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (a *API) registerAllowedImages(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Mutates: true, Resource: "account"} }
-	wire.Handle(r, spec("EnableAllowedImagesSettings"), func(c *action.Call, in *gen.EnableAllowedImagesSettingsRequest) (*gen.EnableAllowedImagesSettingsResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableAllowedImagesSettings", Resource: "account", Mutates: true}, func(c *action.Call, in *gen.EnableAllowedImagesSettingsRequest) (*gen.EnableAllowedImagesSettingsResult, error) {
 		return &gen.EnableAllowedImagesSettingsResult{AllowedImagesSettingsState: in.AllowedImagesSettingsState},
 			changeAllowedImages(c, func(s *model.AllowedImages) { s.State = *in.AllowedImagesSettingsState })
 	})
 	wire.Check(r, "EnableAllowedImagesSettings", func(in *gen.EnableAllowedImagesSettingsRequest) error {
 		return resource.CheckOneOf("allowedImagesSettingsState", in.AllowedImagesSettingsState, "enabled", "audit-mode")
 	})
-	wire.Handle(r, spec("DisableAllowedImagesSettings"), func(c *action.Call, _ *gen.DisableAllowedImagesSettingsRequest) (*gen.DisableAllowedImagesSettingsResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableAllowedImagesSettings", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.DisableAllowedImagesSettingsRequest) (*gen.DisableAllowedImagesSettingsResult, error) {
 		return &gen.DisableAllowedImagesSettingsResult{AllowedImagesSettingsState: new("disabled")}, changeAllowedImages(c, func(s *model.AllowedImages) { s.State = "" })
 	})
-	wire.Handle(r, spec("ReplaceImageCriteriaInAllowedImagesSettings"), replaceImageCriteria)
-	wire.Handle(r, wire.Spec{Name: "GetAllowedImagesSettings", Resource: "account"}, getAllowedImages)
+	wire.Handle(r, wire.Spec{Name: "ReplaceImageCriteriaInAllowedImagesSettings", Resource: "account", Mutates: true}, replaceImageCriteria)
+	wire.Handle(r, wire.Spec{Name: "GetAllowedImagesSettings"}, getAllowedImages)
 }
 
 func allowedImages(c *action.Call) model.AllowedImages {
@@ -39,7 +39,7 @@ func allowedImages(c *action.Call) model.AllowedImages {
 }
 
 func changeAllowedImages(c *action.Call, change func(*model.AllowedImages)) error {
-	if !c.Knows(4) {
+	if !c.Knows(schema.AllowedImages) {
 		return store.ErrUpgrading
 	}
 	next, settings, all := callersAccount(c), allowedImages(c), map[string]model.AllowedImages{}

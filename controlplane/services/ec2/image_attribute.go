@@ -74,7 +74,7 @@ func launchPermissions(i *model.Image) []*gen.LaunchPermission {
 
 func lastLaunched(c *action.Call, i *model.Image) string {
 	var last time.Time
-	for inst := range store.Instances.By(c.Tx, "image", i.ID) {
+	for inst := range store.InstancesByImage.All(c.Tx, i.ID) {
 		if inst.Created.After(last) {
 			last = inst.Created
 		}

@@ -38,7 +38,7 @@ func (a *API) copyImage(c *action.Call, in *gen.CopyImageRequest) (*gen.CopyImag
 	if err != nil {
 		return nil, err
 	}
-	if err := resource.ImageKind.Check(ptr.Val(in.SourceImageId)); err != nil {
+	if err := resource.Images.Kind.Check(ptr.Val(in.SourceImageId)); err != nil {
 		return nil, err
 	}
 	of := store.Images.Get(c, *in.SourceImageId)

@@ -18,7 +18,7 @@ import (
 )
 
 func (a *API) registerCreateImage(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateImage", Mutates: true, Resource: "image"}, a.createImage)
+	wire.Handle(r, wire.Spec{Name: "CreateImage", Resource: "+image +snapshot instance", Mutates: true}, a.createImage)
 	wire.Check(r, "CreateImage", checkCreateImage)
 	wire.Awaits(r, "CreateImage", func(c *action.Call, made string) bool {
 		i := store.Images.Get(c, made)

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -56,7 +57,7 @@ func checkDisk(format, address *string, in *gen.UserBucket) error {
 func (a *API) disk(c *action.Call, role, format, address *string, in *gen.UserBucket) (from model.DiskImport, shown model.TaskDisk, err error) {
 	shown = model.TaskDisk{Format: strings.ToUpper(ptr.Val(format)), URL: ptr.Val(address)}
 	from.Format = importFormats[shown.Format]
-	if from.Format == "iso" && !c.Knows(10) {
+	if from.Format == "iso" && !c.Knows(schema.Peripherals) {
 		return from, shown, store.ErrUpgrading
 	}
 	if in != nil {
@@ -173,7 +174,7 @@ func checkImportImage(in *gen.ImportImageRequest) error {
 			if d.Url != nil || d.UserBucket != nil {
 				return apierr.New("InvalidParameterCombination", "The parameter SnapshotId cannot be used with Url or UserBucket.")
 			}
-			if err := resource.SnapshotKind.Check(*d.SnapshotId); err != nil {
+			if err := resource.Snapshots.Kind.Check(*d.SnapshotId); err != nil {
 				return err
 			}
 		} else if err := checkDisk(d.Format, d.Url, d.UserBucket); err != nil {
@@ -242,7 +243,7 @@ func (a *API) importImage(c *action.Call, in *gen.ImportImageRequest) (*gen.Impo
 func (a *API) importDisks(c *action.Call, in *gen.ImportImageRequest, task string, plan importPlan) (disks []model.TaskDisk, err error) {
 	start := func(from model.DiskImport, shown model.TaskDisk) (model.TaskDisk, error) {
 		from.Bootable = len(disks) == 0
-		from.OVA.All = len(in.DiskContainers) <= 1 && c.Knows(10)
+		from.OVA.All = len(in.DiskContainers) <= 1 && c.Knows(schema.Peripherals)
 		s, err := a.imported(c, encryptionOf(in.Encrypted, in.KmsKeyId), model.Snapshot{Description: "Created by import task " + task, Import: from})
 		if err == nil {
 			shown.Snapshot = s.ID

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -87,7 +88,7 @@ func (a *API) planImport(c *action.Call, in *gen.ImportImageRequest, t *model.Im
 	switch {
 	case err != nil || o == importOptions{}:
 		return plan, err
-	case !c.Knows(9):
+	case !c.Knows(schema.ImportOptions):
 		return plan, store.ErrUpgrading
 	case o.upload != "" && upload.Owner(o.upload) != c.Account: // whoever can list an account's tasks sees its IDs
 		return plan, invalidTag(tagUpload, o.upload, "Your account has no such upload. Only the web console sets this tag.")
@@ -168,7 +169,7 @@ func (a *API) existingImport(c *action.Call, name, arch string) *gen.ImportImage
 
 // activeImport returns an active task of the caller that matches, or nil.
 func activeImport(c *action.Call, matches func(*model.ImageTask) bool) *model.ImageTask {
-	for t := range resource.OwnedRows(store.ImageTasks)(c) {
+	for t := range resource.OwnedRows(store.ImageTasksByAccount)(c) {
 		if t.State == model.TaskActive && matches(t) {
 			return t
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -71,7 +72,7 @@ func registerHardware(c *action.Call, image, base *model.Image, iso bool, root *
 		return nil, apierr.New("InvalidBlockDeviceMapping", "The CD drive '%s' cannot be the root device.", image.RootDevice)
 	case !image.ISO:
 		return root, checkHardwareTags(c, image.Arch, image.Tags)
-	case !c.Knows(10):
+	case !c.Knows(schema.Peripherals):
 		return nil, store.ErrUpgrading
 	case slices.ContainsFunc(image.Devices, takes):
 		return nil, apierr.New("InvalidBlockDeviceMapping", "The ISO itself is in '%s'. Use '%s' for a second CD.", model.CDDevices[0], model.CDDevices[1])

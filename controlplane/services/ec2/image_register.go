@@ -15,7 +15,7 @@ import (
 )
 
 func (a *API) registerRegisterImage(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RegisterImage", Mutates: true, Resource: "image"}, a.registerImage)
+	wire.Handle(r, wire.Spec{Name: "RegisterImage", Resource: "+image snapshot", Mutates: true}, a.registerImage)
 }
 
 // registerImage makes an image of another one's content, to start otherwise.

@@ -27,21 +27,20 @@ const (
 const latestDeprecation = 10
 
 func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Mutates: true, Resource: "image"} }
-	wire.Handle(r, spec("DisableImage"), func(c *action.Call, in *gen.DisableImageRequest) (*gen.DisableImageResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableImage", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.DisableImageRequest) (*gen.DisableImageResult, error) {
 		return &gen.DisableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			i.State = imageDisabled
 			i.Public, i.LaunchUsers = false, nil // as EC2 does
 			return nil
 		})
 	})
-	wire.Handle(r, spec("EnableImage"), func(c *action.Call, in *gen.EnableImageRequest) (*gen.EnableImageResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableImage", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.EnableImageRequest) (*gen.EnableImageResult, error) {
 		return &gen.EnableImageResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			i.State = imageAvailable
 			return nil
 		})
 	})
-	wire.Handle(r, spec("EnableImageDeprecation"), func(c *action.Call, in *gen.EnableImageDeprecationRequest) (*gen.EnableImageDeprecationResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableImageDeprecation", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.EnableImageDeprecationRequest) (*gen.EnableImageDeprecationResult, error) {
 		return &gen.EnableImageDeprecationResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			at := ptr.Val(in.DeprecateAt)
 			if at.Before(c.Now()) || at.After(c.Now().AddDate(latestDeprecation, 0, 0)) {
@@ -53,13 +52,13 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 			return nil
 		})
 	})
-	wire.Handle(r, spec("DisableImageDeprecation"), func(c *action.Call, in *gen.DisableImageDeprecationRequest) (*gen.DisableImageDeprecationResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableImageDeprecation", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.DisableImageDeprecationRequest) (*gen.DisableImageDeprecationResult, error) {
 		return &gen.DisableImageDeprecationResult{Return: new(true)}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			i.Deprecated = time.Time{}
 			return nil
 		})
 	})
-	wire.Handle(r, spec("EnableImageDeregistrationProtection"), func(c *action.Call, in *gen.EnableImageDeregistrationProtectionRequest) (*gen.EnableImageDeregistrationProtectionResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableImageDeregistrationProtection", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.EnableImageDeregistrationProtectionRequest) (*gen.EnableImageDeregistrationProtectionResult, error) {
 		return &gen.EnableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			if i.Protection = protected; ptr.Val(in.WithCooldown) {
 				i.Protection = protectedCooldown
@@ -67,7 +66,7 @@ func (a *API) registerImageStates(r *wire.Registry[*action.Call]) {
 			return nil
 		})
 	})
-	wire.Handle(r, spec("DisableImageDeregistrationProtection"), func(c *action.Call, in *gen.DisableImageDeregistrationProtectionRequest) (*gen.DisableImageDeregistrationProtectionResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableImageDeregistrationProtection", Resource: "image", Mutates: true}, func(c *action.Call, in *gen.DisableImageDeregistrationProtectionRequest) (*gen.DisableImageDeregistrationProtectionResult, error) {
 		return &gen.DisableImageDeregistrationProtectionResult{Return: new("true")}, changeImage(c, in.ImageId, func(i *model.Image) error {
 			if i.Protection == protectedCooldown {
 				i.ProtectedUntil = c.Now().Add(cooldown)

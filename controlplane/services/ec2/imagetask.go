@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -18,32 +19,32 @@ import (
 )
 
 func (a *API) registerImageTasks(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ImportImage", Mutates: true, Resource: "import-image-task",
+	wire.Handle(r, wire.Spec{Name: "ImportImage", Resource: "+import-image-task +image +snapshot snapshot", Mutates: true,
 		Partial: "no licenses"}, a.importImage)
 	wire.Check(r, "ImportImage", checkImportImage)
 	wire.DryRun(r, "ImportImage", a.tryImportImage)
-	wire.Handle(r, wire.Spec{Name: "DescribeImportImageTasks", Resource: "import-image-task"}, a.describeImportImageTasks)
-	wire.Handle(r, wire.Spec{Name: "ImportSnapshot", Mutates: true, Resource: "import-snapshot-task"}, a.importSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeImportImageTasks"}, a.describeImportImageTasks)
+	wire.Handle(r, wire.Spec{Name: "ImportSnapshot", Resource: "+import-snapshot-task +snapshot", Mutates: true}, a.importSnapshot)
 	wire.Check(r, "ImportSnapshot", checkImportSnapshot)
-	wire.Handle(r, wire.Spec{Name: "DescribeImportSnapshotTasks", Resource: "import-snapshot-task"}, a.describeImportSnapshotTasks)
-	wire.Handle(r, wire.Spec{Name: "CancelImportTask", Mutates: true, Resource: "import-image-task"}, a.cancelImportTask)
-	wire.Handle(r, wire.Spec{Name: "ExportImage", Mutates: true, Resource: "export-image-task"}, a.exportImage)
+	wire.Handle(r, wire.Spec{Name: "DescribeImportSnapshotTasks"}, a.describeImportSnapshotTasks)
+	wire.Handle(r, wire.Spec{Name: "CancelImportTask", Resource: "import-image-task import-snapshot-task", Mutates: true}, a.cancelImportTask)
+	wire.Handle(r, wire.Spec{Name: "ExportImage", Resource: "+export-image-task image", Mutates: true}, a.exportImage)
 	wire.Check(r, "ExportImage", checkExportImage)
-	wire.Handle(r, wire.Spec{Name: "DescribeExportImageTasks", Resource: "export-image-task"}, a.describeExportImageTasks)
-	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Mutates: true, Resource: "export-image-task"}, a.cancelExportTask)
+	wire.Handle(r, wire.Spec{Name: "DescribeExportImageTasks"}, a.describeExportImageTasks)
+	wire.Handle(r, wire.Spec{Name: "CancelExportTask", Resource: "export-image-task", Mutates: true}, a.cancelExportTask)
 }
 
-func taskListing(action string, kind resource.IDKind) *resource.Listing[*model.ImageTask] {
-	all := resource.NewType("", kind, store.ImageTasks).Listing(action, wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.ImageTask]{
+func taskListing(action string, of *resource.Type[*model.ImageTask]) *resource.Listing[*model.ImageTask] {
+	all := of.Listing(action, wire.PageLimits{Min: 1, Max: 1000}, resource.Fields[*model.ImageTask]{
 		"task-state": func(t *model.ImageTask) []string { return resource.StringValue(taskStatus(t)) },
 	})
-	return all.Where(func(t *model.ImageTask) bool { return ids.Valid(kind.Prefix, t.ID) })
+	return all.Where(func(t *model.ImageTask) bool { return ids.Valid(of.Kind.Prefix, t.ID) })
 }
 
 var (
-	importImageTasks    = taskListing("DescribeImportImageTasks", resource.ImportImageTaskKind)
-	importSnapshotTasks = taskListing("DescribeImportSnapshotTasks", resource.ImportSnapshotTaskKind)
-	exportImageTasks    = taskListing("DescribeExportImageTasks", resource.ExportImageTaskKind)
+	importImageTasks    = taskListing("DescribeImportImageTasks", resource.ImportImageTasks)
+	importSnapshotTasks = taskListing("DescribeImportSnapshotTasks", resource.ImportSnapshotTasks)
+	exportImageTasks    = taskListing("DescribeExportImageTasks", resource.ExportImageTasks)
 )
 
 // taskStatus is a task's state as EC2 shows it: of the three kinds only imports of snapshots can be in error. The others that
@@ -79,11 +80,11 @@ func taskProgress(r store.Reader, t *model.ImageTask) (percent, message *string)
 }
 
 func (a *API) moreImageTasks(c *action.Call) error {
-	if !c.Knows(3) {
+	if !c.Knows(schema.ImageTasks) {
 		return store.ErrUpgrading
 	}
 	active := func(t *model.ImageTask) bool { return t.State == model.TaskActive }
-	return a.cloud.CheckQuota(c, quotaImageTasks, resource.Count(resource.OwnedRows(store.ImageTasks)(c), active), 1)
+	return a.cloud.CheckQuota(c, quotaImageTasks, resource.Count(resource.OwnedRows(store.ImageTasksByAccount)(c), active), 1)
 }
 
 // cancellable returns a task of the caller's that has not ended.
@@ -99,9 +100,9 @@ func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) 
 	if in.ImportTaskId == nil {
 		return nil, resource.MissingParameter("ImportTaskId")
 	}
-	kind := resource.ImportImageTaskKind
+	kind := resource.ImportImageTasks.Kind
 	if ids.Valid(ids.ImportSnapshot, *in.ImportTaskId) {
-		kind = resource.ImportSnapshotTaskKind
+		kind = resource.ImportSnapshotTasks.Kind
 	}
 	t, err := cancellable(c, kind, in.ImportTaskId)
 	if err != nil {
@@ -111,7 +112,7 @@ func (a *API) cancelImportTask(c *action.Call, in *gen.CancelImportTaskRequest) 
 }
 
 func (a *API) cancelExportTask(c *action.Call, in *gen.CancelExportTaskRequest) (*gen.CancelExportTaskResult, error) {
-	t, err := cancellable(c, resource.ExportImageTaskKind, in.ExportTaskId)
+	t, err := cancellable(c, resource.ExportImageTasks.Kind, in.ExportTaskId)
 	if err != nil {
 		return nil, err
 	}

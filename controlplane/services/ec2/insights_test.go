@@ -150,7 +150,7 @@ func TestReachTheInternet(t *testing.T) {
 	c.wantCodes("out to a private address", "false IGW_DESTINATION_ADDRESS_NOT_IN_RFC1918_EGRESS", "Source", public, "DestinationIp", "10.0.0.1", "Protocol", "tcp")
 
 	c.update(func(tx *store.Tx) error {
-		for r := range store.RouteTables.By(tx, "vpc", c.row(public).VPCID) {
+		for r := range store.RouteTablesByVPC.All(tx, c.row(public).VPCID) {
 			next := *r
 			next.Routes = next.Routes[:1:1]
 			return store.RouteTables.Put(tx, &next)
@@ -177,7 +177,7 @@ func TestReachThroughGateways(t *testing.T) {
 	c.elastic(nat, c.privates(nat), "100.127.0.240")
 	id := *c.showENI(nat).NetworkInterfaceId
 	natID := ""
-	for g := range store.NATGateways.By(c.db.Stale(), "interface", id) {
+	for g := range store.NATGatewaysByInterface.All(c.db.Stale(), id) {
 		natID = g.ID
 	}
 	table := *ok[gen.CreateRouteTableResult](c, "CreateRouteTable", "VpcId", vpc).RouteTable.RouteTableId

@@ -20,10 +20,10 @@ import (
 )
 
 func (a *API) registerInstances(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeInstances", Resource: "instance"}, a.describeInstances)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstances"}, a.describeInstances)
 	wire.Handle(r, wire.Spec{Name: "GetConsoleOutput", Resource: "instance"}, a.getConsoleOutput)
-	wire.Handle(r, wire.Spec{Name: "GetConsoleScreenshot", Hosts: true, Resource: "instance", Partial: "WakeUp is ignored"}, a.getConsoleScreenshot)
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceCreditSpecifications", Resource: "instance"}, a.describeCredits)
+	wire.Handle(r, wire.Spec{Name: "GetConsoleScreenshot", Resource: "instance", Hosts: true, Partial: "WakeUp is ignored"}, a.getConsoleScreenshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceCreditSpecifications"}, a.describeCredits)
 }
 
 // The credit options of burstable types.
@@ -80,12 +80,12 @@ func (i *instanceRow) volumes() iter.Seq[*model.Volume] {
 }
 
 func instancesFrom(c *action.Call, id string) iter.Seq[*instanceRow] {
-	return resource.MapSeq(resource.OwnedRowsFrom(store.Instances)(c, id), func(i *model.Instance) *instanceRow { return newInstanceRow(c, i) })
+	return resource.MapSeq(resource.OwnedRowsFrom(store.InstancesByAccount)(c, id), func(i *model.Instance) *instanceRow { return newInstanceRow(c, i) })
 }
 
 var instanceListing = &resource.Listing[*instanceRow]{
 	Action: "DescribeInstances",
-	Kind:   resource.InstanceKind,
+	Kind:   resource.Instances.Kind,
 	Rows:   func(c *action.Call) iter.Seq[*instanceRow] { return instancesFrom(c, "") },
 	From:   instancesFrom,
 	Get: func(c *action.Call, id string) (*instanceRow, bool) {

@@ -20,9 +20,9 @@ import (
 
 func (a *API) registerInstanceAttributes(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeInstanceAttribute", Resource: "instance"}, a.describeInstanceAttribute)
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceAttribute", Mutates: true, Resource: "instance"}, a.modifyInstanceAttribute)
-	wire.Handle(r, wire.Spec{Name: "ResetInstanceAttribute", Mutates: true, Resource: "instance"}, a.resetInstanceAttribute)
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMetadataOptions", Mutates: true, Resource: "instance"}, a.modifyMetadataOptions)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceAttribute", Resource: "instance security-group volume", Mutates: true}, a.modifyInstanceAttribute)
+	wire.Handle(r, wire.Spec{Name: "ResetInstanceAttribute", Resource: "instance", Mutates: true}, a.resetInstanceAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMetadataOptions", Resource: "instance", Mutates: true}, a.modifyMetadataOptions)
 	wire.Check(r, "ModifyInstanceMetadataOptions", func(in *gen.ModifyInstanceMetadataOptionsRequest) error {
 		return checkMetadata(in.HttpTokens, in.HttpEndpoint, in.InstanceMetadataTags, in.HttpProtocolIpv6, in.HttpPutResponseHopLimit)
 	})

@@ -9,11 +9,11 @@ import (
 )
 
 func (a *API) registerInstanceMonitoring(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "MonitorInstances", Mutates: true, Resource: "instance"}, func(c *action.Call, in *gen.MonitorInstancesRequest) (*gen.MonitorInstancesResult, error) {
+	wire.Handle(r, wire.Spec{Name: "MonitorInstances", Resource: "instance", Mutates: true}, func(c *action.Call, in *gen.MonitorInstancesRequest) (*gen.MonitorInstancesResult, error) {
 		all, err := setMonitoring(c, in.InstanceIds, true)
 		return &gen.MonitorInstancesResult{InstanceMonitorings: all}, err
 	})
-	wire.Handle(r, wire.Spec{Name: "UnmonitorInstances", Mutates: true, Resource: "instance"}, func(c *action.Call, in *gen.UnmonitorInstancesRequest) (*gen.UnmonitorInstancesResult, error) {
+	wire.Handle(r, wire.Spec{Name: "UnmonitorInstances", Resource: "instance", Mutates: true}, func(c *action.Call, in *gen.UnmonitorInstancesRequest) (*gen.UnmonitorInstancesResult, error) {
 		all, err := setMonitoring(c, in.InstanceIds, false)
 		return &gen.UnmonitorInstancesResult{InstanceMonitorings: all}, err
 	})

@@ -15,7 +15,7 @@ import (
 )
 
 func (a *API) registerInstanceNames(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifyPrivateDnsNameOptions", Mutates: true, Resource: "instance"}, a.modifyPrivateNames)
+	wire.Handle(r, wire.Spec{Name: "ModifyPrivateDnsNameOptions", Resource: "instance", Mutates: true}, a.modifyPrivateNames)
 	wire.Check(r, "ModifyPrivateDnsNameOptions", func(in *gen.ModifyPrivateDnsNameOptionsRequest) error {
 		return resource.CheckOneOf("privateDnsHostnameType", in.PrivateDnsHostnameType, model.NameByAddress, model.NameByResource)
 	})

@@ -14,12 +14,12 @@ import (
 
 // registerInstanceOptions adds the actions that change one option of an instance each.
 func (a *API) registerInstanceOptions(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMaintenanceOptions", Mutates: true, Resource: "instance"}, a.modifyMaintenance)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMaintenanceOptions", Resource: "instance", Mutates: true}, a.modifyMaintenance)
 	wire.Check(r, "ModifyInstanceMaintenanceOptions", func(in *gen.ModifyInstanceMaintenanceOptionsRequest) error {
 		return resource.CheckOneOf("autoRecovery", in.AutoRecovery, "default", "disabled")
 	})
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCpuOptions", Mutates: true, Resource: "instance"}, a.modifyCPUOptions)
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCreditSpecification", Mutates: true, Resource: "instance"}, a.modifyCredits)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCpuOptions", Resource: "instance", Mutates: true}, a.modifyCPUOptions)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceCreditSpecification", Resource: "instance", Mutates: true}, a.modifyCredits)
 	wire.Check(r, "ModifyInstanceCreditSpecification", func(in *gen.ModifyInstanceCreditSpecificationRequest) error {
 		for _, s := range in.InstanceCreditSpecifications {
 			if err := resource.CheckOneOf("cpuCredits", s.CpuCredits, creditStandard, creditUnlimited); err != nil {

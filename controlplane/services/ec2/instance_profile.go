@@ -20,7 +20,7 @@ func (a *API) registerInstanceProfiles(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "AssociateIamInstanceProfile", Resource: "instance", Mutates: true}, associateProfile)
 	wire.Handle(r, wire.Spec{Name: "ReplaceIamInstanceProfileAssociation", Resource: "instance", Mutates: true}, replaceProfile)
 	wire.Handle(r, wire.Spec{Name: "DisassociateIamInstanceProfile", Resource: "instance", Mutates: true}, disassociateProfile)
-	wire.Handle(r, wire.Spec{Name: "DescribeIamInstanceProfileAssociations", Resource: "instance"}, describeProfiles)
+	wire.Handle(r, wire.Spec{Name: "DescribeIamInstanceProfileAssociations"}, describeProfiles)
 }
 
 // askedProfile returns the instance profile that a request names, or nil if it names none. It
@@ -36,7 +36,7 @@ func askedProfile(r store.Reader, account string, spec *gen.IamInstanceProfileSp
 	if arn != "" {
 		name = arn[strings.LastIndexByte(arn, '/')+1:]
 	}
-	p := store.InstanceProfiles.First(r, "name", store.IAMName(account, "instance-profile", name))
+	p := store.InstanceProfilesByName.First(r, store.IAMName(account, "instance-profile", name))
 	switch {
 	case arn != "" && (p == nil || p.ARN() != arn):
 		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter iamInstanceProfile.arn is invalid. Invalid IAM Instance Profile ARN", apierr.Clip(arn))
@@ -110,7 +110,7 @@ var profileListing = &resource.Listing[*instanceRow]{
 	Kind:   resource.ProfileAssociationKind,
 	Rows: func(c *action.Call) iter.Seq[*instanceRow] {
 		return func(yield func(*instanceRow) bool) {
-			for i := range store.Instances.Prefix(c, "profile", store.Key(c.Account, c.Region, "")) {
+			for i := range store.InstancesByProfile.Prefix(c, store.Key(c.Account, c.Region, "")) {
 				if row := newInstanceRow(c, i); row.state != model.StateTerminated && !yield(row) {
 					return
 				}
@@ -118,7 +118,7 @@ var profileListing = &resource.Listing[*instanceRow]{
 		}
 	},
 	Get: func(c *action.Call, id string) (*instanceRow, bool) {
-		i := store.Instances.First(c, "profile", store.Key(c.Account, c.Region, id))
+		i := store.InstancesByProfile.First(c, store.Key(c.Account, c.Region, id))
 		if i == nil {
 			return nil, false
 		}

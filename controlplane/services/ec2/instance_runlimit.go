@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -17,7 +18,7 @@ func checkRunLimitTags(c *action.Call, tags model.Tags) error {
 	switch l, err := runlimit.FromTags(tags); {
 	case err != nil || l == runlimit.Limits{}:
 		return err
-	case !c.Knows(runlimit.Schema):
+	case !c.Knows(schema.RunLimits):
 		return store.ErrUpgrading
 	case l.Expired(c.Now()):
 		return invalidTag(model.TagExpiresAt, tags[model.TagExpiresAt],
@@ -60,7 +61,7 @@ func (a *API) checkNewRunLimits(c *action.Call, id string, tags model.Tags) erro
 
 // checkNotExpired refuses to start an instance whose expiry time has passed.
 func checkNotExpired(c *action.Call, i *model.Instance) error {
-	if l, _ := runlimit.FromTags(i.Tags); l.Expired(c.Now()) && c.Knows(runlimit.Schema) {
+	if l, _ := runlimit.FromTags(i.Tags); l.Expired(c.Now()) && c.Knows(schema.RunLimits) {
 		return apierr.New("IncorrectInstanceState", "The instance '%s' expired at %s. Change or delete its tag %s, and start it again.",
 			i.ID, l.ExpiresAt.Format(time.RFC3339), model.TagExpiresAt)
 	}

@@ -19,16 +19,16 @@ import (
 )
 
 func (a *API) registerInstanceStates(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "StartInstances", Mutates: true, Resource: "instance"}, a.startInstances)
-	wire.Handle(r, wire.Spec{Name: "StopInstances", Mutates: true, Resource: "instance"}, a.stopInstances)
+	wire.Handle(r, wire.Spec{Name: "StartInstances", Resource: "instance", Mutates: true}, a.startInstances)
+	wire.Handle(r, wire.Spec{Name: "StopInstances", Resource: "instance", Mutates: true}, a.stopInstances)
 	wire.Check(r, "StopInstances", func(in *gen.StopInstancesRequest) error {
 		if ptr.Val(in.Hibernate) && ptr.Val(in.SkipOsShutdown) {
 			return apierr.New("InvalidParameterCombination", "The parameter SkipOsShutdown cannot be used with the parameter Hibernate.")
 		}
 		return nil
 	})
-	wire.Handle(r, wire.Spec{Name: "RebootInstances", Mutates: true, Resource: "instance"}, a.rebootInstances)
-	wire.Handle(r, wire.Spec{Name: "TerminateInstances", Mutates: true, Resource: "instance"}, a.terminateInstances)
+	wire.Handle(r, wire.Spec{Name: "RebootInstances", Resource: "instance", Mutates: true}, a.rebootInstances)
+	wire.Handle(r, wire.Spec{Name: "TerminateInstances", Resource: "instance", Mutates: true}, a.terminateInstances)
 	wire.Check(r, "TerminateInstances", func(in *gen.TerminateInstancesRequest) error {
 		if len(in.InstanceIds) == 0 {
 			return apierr.New("InvalidParameterCombination", "No instances specified")

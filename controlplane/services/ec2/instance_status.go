@@ -15,12 +15,12 @@ import (
 )
 
 func (a *API) registerInstanceStatus(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceStatus", Resource: "instance"}, a.describeInstanceStatus)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceStatus"}, a.describeInstanceStatus)
 }
 
 var statusListing = &resource.Listing[*instanceRow]{
 	Action:  "DescribeInstanceStatus",
-	Kind:    resource.InstanceKind,
+	Kind:    resource.Instances.Kind,
 	Rows:    instanceListing.Rows,
 	Get:     instanceListing.Get,
 	ID:      instanceListing.ID,

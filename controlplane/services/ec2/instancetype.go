@@ -19,8 +19,8 @@ import (
 )
 
 func (a *API) registerInstanceTypes(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTypes", Resource: "instance-type"}, a.describeInstanceTypes)
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTypeOfferings", Resource: "instance-type"}, a.describeOfferings)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTypes"}, a.describeInstanceTypes)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTypeOfferings"}, a.describeOfferings)
 	a.registerRequirements(r)
 }
 

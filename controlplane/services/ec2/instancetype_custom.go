@@ -11,16 +11,14 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/customtype"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
-// This file derives custom instance types, such as custom.3cpu-6gib, from their names. Nothing is stored (ADR 184).
-
-// customSchema is the first schema whose servers all know custom types. An older server could not start such an instance.
-const customSchema = 9
+// This file derives custom instance types, such as custom.3cpu-6gib, from their names. Nothing is stored.
 
 // customRules is the section custom_types of a types file.
 type customRules struct {
@@ -82,7 +80,7 @@ func (t *TypeTable) whyUnknown(name string) string {
 
 // checkUpgraded refuses a custom type until all servers know custom types.
 func (t *TypeTable) checkUpgraded(c *action.Call, it *InstanceType) error {
-	if t.types[it.Name] == nil && !c.Knows(customSchema) {
+	if t.types[it.Name] == nil && !c.Knows(schema.CustomTypes) {
 		return store.ErrUpgrading
 	}
 	return nil
@@ -109,7 +107,7 @@ func (a *API) checkCustomMemory(c *action.Call, t *InstanceType) error {
 func (t *TypeTable) including(c *action.Call, names []string) []*InstanceType {
 	all := t.All()
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
-		if it := t.customType(name); it != nil && t.types[name] == nil && c.Knows(customSchema) {
+		if it := t.customType(name); it != nil && t.types[name] == nil && c.Knows(schema.CustomTypes) {
 			all = append(all, it)
 		}
 	}
@@ -129,7 +127,7 @@ func (a *API) describedTypes(c *action.Call, named []string, filters []*gen.Filt
 			names = append(names, f.Values...)
 		}
 	}
-	for i := range store.Instances.By(c, "account", c.Account) {
+	for i := range store.InstancesByAccount.All(c, c.Account) {
 		if i.Region == c.Region && i.Effective() != model.WantTerminated && strings.HasPrefix(i.Type, "custom") {
 			names = append(names, i.Type)
 		}

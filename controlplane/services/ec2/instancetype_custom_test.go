@@ -126,11 +126,7 @@ func TestOperatorLimitsCustomTypes(t *testing.T) {
 
 func TestCustomTypesWaitForTheUpgrade(t *testing.T) {
 	c := newCloud(t)
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: 8, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(8)
 	for action, params := range map[string][]string{
 		"DescribeInstanceTypes":     {"InstanceType.1", oddType},
 		"CreateCapacityReservation": {"InstanceType", oddType, "InstancePlatform", "Linux/UNIX", "AvailabilityZone", zoneA, "InstanceCount", "1"},

@@ -6,12 +6,10 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
-
-// dedicatedSchema is the first schema that records a guest's cores.
-const dedicatedSchema = 10
 
 // hugePageMiB is the size of the smallest huge page that backs a guest.
 const hugePageMiB = 2
@@ -56,7 +54,7 @@ func (t *InstanceType) processorFeatures() []string {
 
 // checkCoresKnown refuses a dedicated type until all servers can record its cores.
 func checkCoresKnown(c *action.Call, t *InstanceType) error {
-	if t.Dedicated && !c.Knows(dedicatedSchema) {
+	if t.Dedicated && !c.Knows(schema.DedicatedCores) {
 		return store.ErrUpgrading
 	}
 	return nil

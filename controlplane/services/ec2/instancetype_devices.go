@@ -45,7 +45,7 @@ func (a *API) deviceLocations(c *action.Call, t *InstanceType) map[string]bool {
 	found := map[string]int{} // by host, how many of the type's devices it has
 	for class, need := range t.Devices {
 		ofClass := map[string]int{}
-		for d := range store.Devices.By(c, "class", class) {
+		for d := range store.DevicesByClass.All(c, class) {
 			if d.Grant == "" && ofClass[d.Host] < need {
 				ofClass[d.Host]++
 				found[d.Host]++

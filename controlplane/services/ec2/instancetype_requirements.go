@@ -17,7 +17,7 @@ import (
 )
 
 func (a *API) registerRequirements(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "GetInstanceTypesFromInstanceRequirements", Resource: "instance-type",
+	wire.Handle(r, wire.Spec{Name: "GetInstanceTypesFromInstanceRequirements",
 		Partial: "price limits are ignored"}, a.typesFromRequirements)
 	wire.Check(r, "GetInstanceTypesFromInstanceRequirements", checkRequirements)
 }

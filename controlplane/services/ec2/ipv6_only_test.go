@@ -40,7 +40,7 @@ func TestIPv6OnlySubnetRefusesIPv4(t *testing.T) {
 	fill := strings.NewReplacer("$subnet", subnet, "$vpc", vpc, "$id", id, "$eni", eni.ID, "$ipv6", eni.IPv6[0].IP.String(), "$region", region,
 		"$launch", "RunInstances InstanceType t3.micro MinCount 1 MaxCount 1 ImageId "+c.image,
 		"$eip", *ok[gen.AllocateAddressResult](c, "AllocateAddress").AllocationId,
-		"$table", store.RouteTables.First(c.db.Stale(), "vpc", vpc).ID)
+		"$table", store.RouteTablesByVPC.First(c.db.Stale(), vpc).ID)
 	for _, request := range []string{
 		"ModifySubnetAttribute SubnetId $subnet MapPublicIpOnLaunch.Value true",
 		"ModifySubnetAttribute SubnetId $subnet AssignIpv6AddressOnCreation.Value false",

@@ -149,11 +149,7 @@ func TestIPv6RulesMatchNoPacket(t *testing.T) {
 
 func TestIPv6RulesWaitForTheUpgrade(t *testing.T) {
 	c := newCloud(t)
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: 8, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(8)
 	c.update(func(tx *store.Tx) error { return ec2.EnsureAccountNetwork(tx, me, region, []string{zoneA}) })
 	wantUpgrading := func(action string, params ...string) {
 		t.Helper()

@@ -18,12 +18,12 @@ import (
 )
 
 func (a *API) registerKeyPairs(r *wire.Registry[*action.Call]) {
-	wire.HandlePrepared(r, wire.Spec{Name: "CreateKeyPair", Mutates: true, Resource: "key-pair"}, a.prepareKeyPair, a.createKeyPair)
+	wire.HandlePrepared(r, wire.Spec{Name: "CreateKeyPair", Resource: "+key-pair", Mutates: true}, a.prepareKeyPair, a.createKeyPair)
 	wire.Check(r, "CreateKeyPair", checkCreateKeyPair)
-	wire.Handle(r, wire.Spec{Name: "ImportKeyPair", Mutates: true, Resource: "key-pair"}, a.importKeyPair)
+	wire.Handle(r, wire.Spec{Name: "ImportKeyPair", Resource: "+key-pair", Mutates: true}, a.importKeyPair)
 	wire.Check(r, "ImportKeyPair", func(in *gen.ImportKeyPairRequest) error { return checkKeyName(in.KeyName) })
-	wire.Handle(r, wire.Spec{Name: "DescribeKeyPairs", Resource: "key-pair"}, a.describeKeyPairs)
-	wire.Handle(r, wire.Spec{Name: "DeleteKeyPair", Mutates: true, Resource: "key-pair"}, a.deleteKeyPair)
+	wire.Handle(r, wire.Spec{Name: "DescribeKeyPairs"}, a.describeKeyPairs)
+	wire.Handle(r, wire.Spec{Name: "DeleteKeyPair", Resource: "key-pair", Mutates: true}, a.deleteKeyPair)
 }
 
 func checkCreateKeyPair(in *gen.CreateKeyPairRequest) error {
@@ -97,7 +97,7 @@ func putKeyPair(c *action.Call, name string, specs []*gen.TagSpecification, k mo
 
 // keyPairNamed returns the caller's key pair of a name, or nil.
 func keyPairNamed(c *action.Call, name string) *model.KeyPair {
-	return store.KeyPairs.First(c.Tx, "name", store.Key(c.Account, c.Region, name))
+	return store.KeyPairsByName.First(c.Tx, store.Key(c.Account, c.Region, name))
 }
 
 func keyPairByID(c *action.Call, id string) *model.KeyPair {
@@ -132,12 +132,12 @@ func (a *API) describeKeyPairs(c *action.Call, in *gen.DescribeKeyPairsRequest) 
 	for _, id := range in.KeyPairIds {
 		k := keyPairByID(c, id)
 		if k == nil {
-			return nil, resource.KeyPairKind.NotFound(apierr.Clip(id))
+			return nil, resource.KeyPairs.Kind.NotFound(apierr.Clip(id))
 		}
 		rows = append(rows, k)
 	}
 	if len(in.KeyNames)+len(in.KeyPairIds) == 0 {
-		rows = slices.Collect(resource.OwnedRows(store.KeyPairs)(c))
+		rows = slices.Collect(resource.OwnedRows(store.KeyPairsByAccount)(c))
 	}
 	out := &gen.DescribeKeyPairsResult{KeyPairs: []*gen.KeyPairInfo{}}
 	seen := map[string]bool{}

@@ -23,7 +23,7 @@ import (
 )
 
 func (a *API) registerLaunch(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RunInstances", Mutates: true, Resource: "instance"}, a.runInstances)
+	wire.Handle(r, wire.Spec{Name: "RunInstances", Resource: "+instance", Mutates: true}, a.runInstances)
 	wire.Check(r, "RunInstances", checkRunInstances)
 	wire.Replay(r, "RunInstances", a.replayRun)
 	wire.TokenScope(r, "RunInstances", a.zoneOfLaunch)
@@ -161,7 +161,7 @@ func (l *launch) size() int {
 // replayRun answers a repeated client token with the reservation as it is now, as long as
 // any of it is left.
 func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, error) {
-	for i := range store.Instances.By(c, "reservation", reservation) {
+	for i := range store.InstancesByReservation.All(c, reservation) {
 		if i.Effective() != model.WantTerminated {
 			return a.reservation(c, reservation), nil
 		}
@@ -172,7 +172,7 @@ func (a *API) replayRun(c *action.Call, reservation string) (*gen.Reservation, e
 // reservation shows a reservation as it is now.
 func (a *API) reservation(c *action.Call, reservation string) *gen.Reservation {
 	res := &gen.Reservation{ReservationId: &reservation, OwnerId: &c.Account, Groups: []*gen.GroupIdentifier{}, Instances: []*gen.Instance{}}
-	for i := range store.Instances.By(c, "reservation", reservation) {
+	for i := range store.InstancesByReservation.All(c, reservation) {
 		res.Instances = append(res.Instances, a.toInstance(newInstanceRow(c, i)))
 	}
 	slices.SortFunc(res.Instances, byLaunchIndex)

@@ -30,10 +30,10 @@ func checkRunInstances(in *gen.RunInstancesRequest) error {
 		return resource.MissingParameter("ImageId")
 	}
 	if in.ImageId != nil && !ids.Valid(ids.Image, *in.ImageId) && !strings.HasPrefix(*in.ImageId, byParameter) {
-		return resource.ImageKind.Check(*in.ImageId)
+		return resource.Images.Kind.Check(*in.ImageId)
 	}
 	if in.SubnetId != nil && !ids.Valid(ids.Subnet, *in.SubnetId) {
-		return resource.SubnetKind.Check(*in.SubnetId)
+		return resource.Subnets.Kind.Check(*in.SubnetId)
 	}
 	if _, err := userData(in.UserData); err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -69,14 +70,14 @@ func deviceNeeds(c *action.Call, t *InstanceType, tags model.Tags, instance stri
 	switch n := len(names) + t.deviceCount(); {
 	case n == 0:
 		return nil, nil
-	case !c.Knows(lifecycle.DeviceSchema):
+	case !c.Knows(schema.Devices):
 		return nil, store.ErrUpgrading
 	case n > model.MaxDevices:
 		return nil, apierr.New("InvalidParameterValue", "The instance would have %d host devices; the limit is %d.", n, model.MaxDevices)
 	}
 	host := ""
 	for _, name := range names {
-		d := store.Devices.First(c, "grant", store.Key(c.Account, name))
+		d := store.DevicesByGrant.First(c, store.Key(c.Account, name))
 		if err := checkGranted(c, d, name, instance); err != nil {
 			return nil, err
 		}
@@ -133,7 +134,7 @@ func deviceAdvice(c *action.Call, needs []model.DeviceNeed, zones []string) stri
 			wanted = append(wanted, fmt.Sprintf("%d free of the device class '%s'", need.Count, need.Class))
 			continue
 		}
-		d := store.Devices.First(c, "grant", store.Key(c.Account, need.Class))
+		d := store.DevicesByGrant.First(c, store.Key(c.Account, need.Class))
 		switch h := store.Hosts.Get(c, d.Host); {
 		case !slices.Contains(zones, h.Zone):
 			return fmt.Sprintf("The device '%s' is in %s.", d.Class, h.Zone)
@@ -147,7 +148,7 @@ func deviceAdvice(c *action.Call, needs []model.DeviceNeed, zones []string) stri
 
 // classInZones reports whether a host in one of the zones has a device that instance types can ask for.
 func classInZones(c *action.Call, class string, zones []string) bool {
-	for d := range store.Devices.By(c, "class", class) {
+	for d := range store.DevicesByClass.All(c, class) {
 		if h := store.Hosts.Get(c, d.Host); d.Grant == "" && h != nil && h.Region == c.Region && slices.Contains(zones, h.Zone) {
 			return true
 		}
@@ -187,7 +188,7 @@ func (a *API) withinDeviceQuota(c *action.Call, t *InstanceType, least, most int
 // grantedDevices is the account attribute model.TagDevices: the names that the caller's instances can have in that tag.
 func grantedDevices(c *action.Call) *gen.AccountAttribute {
 	out := &gen.AccountAttribute{AttributeName: new(model.TagDevices), AttributeValues: []*gen.AccountAttributeValue{}}
-	for d := range store.Devices.Prefix(c, "grant", store.Key(c.Account, "")) {
+	for d := range store.DevicesByGrant.Prefix(c, store.Key(c.Account, "")) {
 		if inRegion(c, d) {
 			out.AttributeValues = append(out.AttributeValues, &gen.AccountAttributeValue{AttributeValue: &d.Class})
 		}

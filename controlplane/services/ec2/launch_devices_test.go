@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -232,7 +233,7 @@ func TestDevicesRuleOutFastLaunch(t *testing.T) {
 		"LaunchTemplate.LaunchTemplateId", c.template("gpu", "InstanceType", "g4dn.xlarge"), "LaunchTemplate.Version", "1")
 	ok[gen.EnableFastLaunchResult](c, "EnableFastLaunch", "ImageId", c.image)
 	c.update(func(tx *store.Tx) error {
-		return lifecycle.ReportTemplate(tx, store.FastLaunches.First(tx, "region", region).ID, "")
+		return lifecycle.ReportTemplate(tx, store.FastLaunchesByRegion.First(tx, region).ID, "")
 	})
 	micro := []string{"InstanceType", "t3.micro"}
 	if c.row(c.run(micro...)).Memory == "" || c.row(c.run(deviceTag("zigbee", micro...)...)).Memory != "" {
@@ -257,11 +258,7 @@ func TestRequirementsChooseDevicesOnlyOnRequest(t *testing.T) {
 func TestDevicesWaitForTheUpgrade(t *testing.T) {
 	c := deviceCloud(t)
 	image, host := store.Images.Get(c.db.Stale(), c.image), store.Hosts.Get(c.db.Stale(), "host-a2")
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: lifecycle.DeviceSchema - 1, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(schema.Devices.Number() - 1)
 	c.update(func(tx *store.Tx) error {
 		_, err := lifecycle.AddDevice(tx, host, lifecycle.DeviceOffer{Name: "g1", Class: "t4"})
 		if err == nil || !strings.Contains(err.Error(), store.ErrUpgrading.Error()) {

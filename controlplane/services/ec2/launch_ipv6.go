@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -98,7 +99,7 @@ func (l *launch) dualStack(c *action.Call, zones []string) bool {
 
 // checkMetadataStorable refuses HttpProtocolIpv6 while older servers would not pass it to the hosts.
 func checkMetadataStorable(c *action.Call, o model.MetadataOptions) error {
-	if o.HTTPIPv6 == "enabled" && !c.Knows(11) {
+	if o.HTTPIPv6 == "enabled" && !c.Knows(schema.IPv6) {
 		return store.ErrUpgrading
 	}
 	return nil

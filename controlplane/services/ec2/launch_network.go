@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -100,7 +101,7 @@ func (a *API) placementZone(c *action.Call, p *gen.Placement) (string, error) {
 	if p == nil || ptr.Val(p.AvailabilityZone) == "" && p.AvailabilityZoneId == nil {
 		return "", nil
 	}
-	if p.AvailabilityZoneId != nil && !c.Knows(8) { // older servers would ignore it in a stored Spot request or fleet
+	if p.AvailabilityZoneId != nil && !c.Knows(schema.ZoneIDs) { // older servers would ignore it in a stored Spot request or fleet
 		return "", store.ErrUpgrading
 	}
 	return a.cloud.ZoneName(c, ptr.Val(p.AvailabilityZone), ptr.Val(p.AvailabilityZoneId))
@@ -138,7 +139,7 @@ func (a *API) chooseZones(c *action.Call, l *launch) error {
 	if _, err := vpc.DefaultSubnet(c, ""); err != nil {
 		return err
 	}
-	for s := range resource.OwnedRows(store.Subnets)(c) {
+	for s := range resource.OwnedRows(store.SubnetsByAccount)(c) {
 		if s.Default {
 			l.zones = append(l.zones, s.Zone)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -77,7 +78,7 @@ func imageDevices(c *action.Call, all []*gen.BlockDeviceMapping, root string) (o
 		}
 		out = append(out, model.ImageDevice{Device: s.device, Shape: s.shape, SnapshotID: s.from.snapshot, DeleteOnTermination: s.delete, Encrypted: s.encrypts(c), KMSKey: s.encryption.key})
 	}
-	if out != nil && !c.Knows(2) {
+	if out != nil && !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
 	}
 	return out, nil
@@ -126,7 +127,7 @@ func launchVolumes(c *action.Call, all []*gen.BlockDeviceMapping, image *model.I
 			out = append(out, s)
 		}
 	}
-	if len(out) > 1 && !c.Knows(2) {
+	if len(out) > 1 && !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
 	}
 	return out, nil

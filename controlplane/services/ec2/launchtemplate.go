@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -23,20 +24,17 @@ const (
 )
 
 func (a *API) registerLaunchTemplates(r *wire.Registry[*action.Call]) {
-	spec := func(name string, mutates bool) wire.Spec {
-		return wire.Spec{Name: name, Resource: "launch-template", Mutates: mutates}
-	}
-	wire.Handle(r, spec("CreateLaunchTemplate", true), a.createLaunchTemplate)
+	wire.Handle(r, wire.Spec{Name: "CreateLaunchTemplate", Resource: "+launch-template", Mutates: true}, a.createLaunchTemplate)
 	wire.Check(r, "CreateLaunchTemplate", checkCreateLaunchTemplate)
-	wire.Handle(r, spec("CreateLaunchTemplateVersion", true), a.createLaunchTemplateVersion)
+	wire.Handle(r, wire.Spec{Name: "CreateLaunchTemplateVersion", Resource: "launch-template", Mutates: true}, a.createLaunchTemplateVersion)
 	wire.Check(r, "CreateLaunchTemplateVersion", func(in *gen.CreateLaunchTemplateVersionRequest) error {
 		return checkTemplate(in.VersionDescription, in.LaunchTemplateData)
 	})
-	wire.Handle(r, spec("DescribeLaunchTemplates", false), a.describeLaunchTemplates)
-	wire.Handle(r, spec("DescribeLaunchTemplateVersions", false), a.describeLaunchTemplateVersions)
-	wire.Handle(r, spec("ModifyLaunchTemplate", true), a.modifyLaunchTemplate)
-	wire.Handle(r, spec("DeleteLaunchTemplate", true), a.deleteLaunchTemplate)
-	wire.Handle(r, spec("DeleteLaunchTemplateVersions", true), a.deleteLaunchTemplateVersions)
+	wire.Handle(r, wire.Spec{Name: "DescribeLaunchTemplates"}, a.describeLaunchTemplates)
+	wire.Handle(r, wire.Spec{Name: "DescribeLaunchTemplateVersions"}, a.describeLaunchTemplateVersions)
+	wire.Handle(r, wire.Spec{Name: "ModifyLaunchTemplate", Resource: "launch-template", Mutates: true}, a.modifyLaunchTemplate)
+	wire.Handle(r, wire.Spec{Name: "DeleteLaunchTemplate", Resource: "launch-template", Mutates: true}, a.deleteLaunchTemplate)
+	wire.Handle(r, wire.Spec{Name: "DeleteLaunchTemplateVersions", Resource: "launch-template", Mutates: true}, a.deleteLaunchTemplateVersions)
 	wire.Handle(r, wire.Spec{Name: "GetLaunchTemplateData", Resource: "instance"}, a.getLaunchTemplateData)
 }
 
@@ -52,7 +50,7 @@ func noTemplateNamed(name string) error {
 
 // templateNamed returns the caller's template of a name, or nil.
 func templateNamed(c *action.Call, name string) *model.LaunchTemplate {
-	return store.LaunchTemplates.First(c, "name", store.Key(c.Account, c.Region, name))
+	return store.LaunchTemplatesByName.First(c, store.Key(c.Account, c.Region, name))
 }
 
 // findTemplate returns the template that a request names by its id or by its name.
@@ -127,15 +125,15 @@ func (a *API) createLaunchTemplate(c *action.Call, in *gen.CreateLaunchTemplateR
 
 // putVersion adds a version to a template, and writes both.
 func putVersion(c *action.Call, t *model.LaunchTemplate, description string, data *gen.RequestLaunchTemplateData) (*model.LaunchTemplateVersion, error) {
-	if data.CpuOptions != nil && data.CpuOptions.NestedVirtualization != nil && !c.Knows(6) { // older servers would ignore it
+	if data.CpuOptions != nil && data.CpuOptions.NestedVirtualization != nil && !c.Knows(schema.GuestHardware) { // older servers would ignore it
 		return nil, store.ErrUpgrading
 	}
-	if ptr.Val(data.Placement).AvailabilityZoneId != nil && !c.Knows(8) { // likewise
+	if ptr.Val(data.Placement).AvailabilityZoneId != nil && !c.Knows(schema.ZoneIDs) { // likewise
 		return nil, store.ErrUpgrading
 	}
 	q := ptr.Val(data.InstanceRequirements)
 	newerRequirements := q.AcceleratorTotalMemoryMiB != nil || q.BaselinePerformanceFactors != nil || ptr.Val(q.RequireEncryptionInTransit)
-	if (newerRequirements || unsupportedMember(data) != "") && !c.Knows(9) { // likewise
+	if (newerRequirements || unsupportedMember(data) != "") && !c.Knows(schema.LaunchOptions) { // likewise
 		return nil, store.ErrUpgrading
 	}
 	parameters, err := packParameters(data)
@@ -160,7 +158,7 @@ func (a *API) createLaunchTemplateVersion(c *action.Call, in *gen.CreateLaunchTe
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaVersions, resource.Count(store.LaunchTemplateVersions.By(c, "template", t.ID), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaVersions, resource.Count(store.LaunchTemplateVersionsByTemplate.All(c, t.ID), nil), 1); err != nil {
 		return nil, err
 	}
 	data := in.LaunchTemplateData
@@ -227,7 +225,7 @@ func (a *API) deleteLaunchTemplate(c *action.Call, in *gen.DeleteLaunchTemplateR
 	if err != nil {
 		return nil, err
 	}
-	for v := range store.LaunchTemplateVersions.By(c, "template", t.ID) {
+	for v := range store.LaunchTemplateVersionsByTemplate.All(c, t.ID) {
 		if err := store.LaunchTemplateVersions.Delete(c.Tx, v.ID); err != nil {
 			return nil, err
 		}

@@ -135,7 +135,7 @@ func selectVersions(c *action.Call, in *gen.DescribeLaunchTemplateVersionsReques
 		return nil, "", err
 	}
 	return func(yield func(versionRow) bool) {
-		for v := range store.LaunchTemplateVersions.By(c, "template", t.ID) {
+		for v := range store.LaunchTemplateVersionsByTemplate.All(c, t.ID) {
 			if v.Number >= least && v.Number <= most && !yield(versionRow{v, t, new(gen.ResponseLaunchTemplateData)}) {
 				return
 			}
@@ -164,7 +164,7 @@ func versionsOfAll(c *action.Call, versions []string) (iter.Seq[versionRow], str
 			return nil, "", apierr.New("InvalidParameterCombination",
 				"Without a launch template ID or name, only the versions %s and %s can be described.", latestVersion, defaultVersion)
 		}
-		for t := range resource.OwnedRows(store.LaunchTemplates)(c) {
+		for t := range resource.OwnedRows(store.LaunchTemplatesByAccount)(c) {
 			v, err := findVersion(c, t, &said)
 			if err != nil {
 				return nil, "", err
@@ -237,7 +237,7 @@ func (a *API) deleteLaunchTemplateVersions(c *action.Call, in *gen.DeleteLaunchT
 			LaunchTemplateId: &t.ID, LaunchTemplateName: &t.Name, VersionNumber: &number,
 		})
 	}
-	for v := range store.LaunchTemplateVersions.By(c, "template", t.ID) { // the newest first
+	for v := range store.LaunchTemplateVersionsByTemplate.All(c, t.ID) { // the newest first
 		if v.Number == t.Latest {
 			break
 		}

@@ -84,7 +84,7 @@ func (m Market) Do(ctx context.Context, db store.DB, key string, _ time.Time) (a
 			again, err = m.api.reconcileRequest(own(r.Owned), new(*r))
 		} else if f := fleetTable(key).Get(tx, key); f != nil {
 			again, err = m.api.reconcileFleet(own(f.Owned), new(*f))
-		} else if store.SpotRequests.Has(tx, "region", key) {
+		} else if store.SpotRequestsByRegion.Has(tx, key) {
 			again, err = marketEvery, m.api.reconcileZones(own(model.Owned{Region: key}))
 		}
 		return err

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -16,8 +17,8 @@ import (
 const noPreference = "no-preference"
 
 func (a *API) registerMetadataDefaults(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "GetInstanceMetadataDefaults", Resource: "account"}, a.getMetadataDefaults)
-	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMetadataDefaults", Mutates: true, Resource: "account"}, a.modifyMetadataDefaults)
+	wire.Handle(r, wire.Spec{Name: "GetInstanceMetadataDefaults"}, a.getMetadataDefaults)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstanceMetadataDefaults", Resource: "account", Mutates: true}, a.modifyMetadataDefaults)
 	wire.Check(r, "ModifyInstanceMetadataDefaults", checkMetadataDefaults)
 }
 
@@ -64,7 +65,7 @@ func checkMetadataDefaults(in *gen.ModifyInstanceMetadataDefaultsRequest) error 
 }
 
 func (a *API) modifyMetadataDefaults(c *action.Call, in *gen.ModifyInstanceMetadataDefaultsRequest) (*gen.ModifyInstanceMetadataDefaultsResult, error) {
-	if !c.Knows(2) {
+	if !c.Knows(schema.AccountSettings) {
 		return nil, store.ErrUpgrading
 	}
 	d := metadataDefaults(c)

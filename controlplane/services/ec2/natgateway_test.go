@@ -124,7 +124,7 @@ func TestNatGatewayFails(t *testing.T) {
 		ok[gen.CreateNetworkInterfaceResult](c, "CreateNetworkInterface", "SubnetId", s)
 	}
 	failed("InsufficientFreeAddressesInSubnet", "SubnetId", s, "ConnectivityType", "private")
-	for n := range store.Interfaces.By(c.db.Stale(), "subnet", s) {
+	for n := range store.InterfacesBySubnet.All(c.db.Stale(), s) {
 		if n.Kind != "" {
 			t.Errorf("an interface of a gateway that failed: %+v", n)
 		}

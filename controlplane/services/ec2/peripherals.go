@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -24,7 +25,7 @@ func checkHardwareTags(c *action.Call, arch string, tags model.Tags) error {
 		return invalidTag(model.TagBoot, boot, "Expecting disk or cdrom.")
 	case set == model.HardwareCompatible && arch == "arm64":
 		return invalidTag(model.TagHardware, set, "An arm64 instance has no SATA, so it supports only virtio.")
-	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(10):
+	case (set == model.HardwareCompatible || boot == model.BootCDROM) && !c.Knows(schema.Peripherals):
 		return store.ErrUpgrading
 	}
 	return nil
@@ -63,7 +64,7 @@ func (l *launch) checkPeripherals(c *action.Call) error {
 	if err := checkHardwareTags(c, l.image.Arch, l.tags["instance"]); err != nil {
 		return err
 	}
-	if l.needsPeripherals() && !c.Knows(10) {
+	if l.needsPeripherals() && !c.Knows(schema.Peripherals) {
 		return store.ErrUpgrading
 	}
 	return nil
@@ -81,7 +82,7 @@ func checkInsert(c *action.Call, i *model.Instance, device string) error {
 	if !model.IsCDDevice(device) {
 		return nil
 	}
-	if !c.Knows(10) {
+	if !c.Knows(schema.Peripherals) {
 		return store.ErrUpgrading
 	}
 	if has, booted := lifecycle.BootedPeripherals(c, i); booted && !has.CDDrives {
@@ -99,7 +100,7 @@ func checkInsert(c *action.Call, i *model.Instance, device string) error {
 func canStartWithDrives(r store.Reader, i *model.Instance) bool {
 	choices := lifecycle.HostsToStart(r, i)
 	hosts := choices[len(choices)-1]
-	for h := range store.Hosts.By(r, "zone", store.Key(i.Region, i.Zone)) {
+	for h := range store.HostsByZone.All(r, store.Key(i.Region, i.Zone)) {
 		if slices.Contains(h.Features, model.FeaturePeripherals) && (hosts == nil || slices.Contains(hosts, h.ID)) {
 			return true
 		}

@@ -17,7 +17,7 @@ import (
 )
 
 func (a *API) registerPlacement(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifyInstancePlacement", Mutates: true, Resource: "instance", Partial: "no host resource groups"}, a.modifyInstancePlacement)
+	wire.Handle(r, wire.Spec{Name: "ModifyInstancePlacement", Resource: "instance placement-group dedicated-host", Mutates: true, Partial: "no host resource groups"}, a.modifyInstancePlacement)
 	a.registerDedicatedHosts(r)
 	a.registerPlacementGroups(r)
 	a.registerCapacityReservations(r)
@@ -192,7 +192,7 @@ func settled(c *action.Call, p model.Placement, instanceType *InstanceType, assi
 		p.Partition, p.Chosen = assignment.Partition, assignment.Partition != 0
 	}
 	if p.Affinity == "host" && p.HostID == "" {
-		if d := store.DedicatedHosts.First(c, "host", assignment.Host); d != nil {
+		if d := store.DedicatedHostsByHost.First(c, assignment.Host); d != nil {
 			p.HostID = d.ID
 		}
 	}
@@ -220,7 +220,7 @@ func (a *API) toPlacement(i *instanceRow) *gen.Placement {
 // onDedicatedHost is the Dedicated Host that an instance is on, or is to start on.
 func onDedicatedHost(i *instanceRow) string {
 	if i.boot != nil && i.boot.Phase < model.PhaseEnded {
-		if d := store.DedicatedHosts.First(i.r, "host", i.boot.Host); d != nil {
+		if d := store.DedicatedHostsByHost.First(i.r, i.boot.Host); d != nil {
 			return d.ID
 		}
 	}

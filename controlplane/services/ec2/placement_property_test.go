@@ -236,7 +236,7 @@ func (o *operators) checkHost(v store.View, id string, h *held) {
 	case h.dedicated > 0 && h.plain > 0, (u.Owner != "") != (h.dedicated > 0):
 		o.t.Fatalf("%s is shared, or its owner %q is wrong: %+v", id, u.Owner, h)
 	}
-	for b := range store.Boots.By(v, "host", id) {
+	for b := range store.BootsByHost.All(v, id) {
 		i := store.Instances.Get(v, b.Instance)
 		if b.Phase < model.PhaseEnded && (i.Placement.Tenancy == "host") != (u.Allocation != "") {
 			o.t.Fatalf("%s with tenancy %q is on %s, Dedicated Host %q", i.ID, i.Placement.Tenancy, id, u.Allocation)

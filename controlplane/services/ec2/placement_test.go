@@ -287,7 +287,7 @@ func TestPlacementGroupErrors(t *testing.T) {
 	if len(ok[gen.DescribePlacementGroupsResult](c, "DescribePlacementGroups").PlacementGroups) != 2 {
 		t.Error("the deleted group is shown")
 	}
-	if left := store.GroupHosts.By(c.db.Stale(), "group", *g.GroupId); left != nil {
+	if left := store.GroupHostsByGroup.All(c.db.Stale(), *g.GroupId); left != nil {
 		for x := range left {
 			t.Errorf("left over: %+v", x)
 		}

@@ -34,10 +34,10 @@ const (
 )
 
 func (a *API) registerPlacementGroups(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreatePlacementGroup", Mutates: true, Resource: "placement-group"}, a.createPlacementGroup)
+	wire.Handle(r, wire.Spec{Name: "CreatePlacementGroup", Resource: "+placement-group", Mutates: true}, a.createPlacementGroup)
 	wire.Check(r, "CreatePlacementGroup", checkCreateGroup)
-	wire.Handle(r, wire.Spec{Name: "DeletePlacementGroup", Mutates: true, Resource: "placement-group"}, a.deletePlacementGroup)
-	wire.Handle(r, wire.Spec{Name: "DescribePlacementGroups", Resource: "placement-group"}, a.describePlacementGroups)
+	wire.Handle(r, wire.Spec{Name: "DeletePlacementGroup", Resource: "placement-group", Mutates: true}, a.deletePlacementGroup)
+	wire.Handle(r, wire.Spec{Name: "DescribePlacementGroups"}, a.describePlacementGroups)
 }
 
 func checkCreateGroup(in *gen.CreatePlacementGroupRequest) error {
@@ -90,7 +90,7 @@ func noGroup(name string) error {
 // findGroup returns the caller's placement group of a name or an id.
 func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 	if name != "" {
-		g := store.PlacementGroups.First(c, "name", store.Key(c.Account, c.Region, name))
+		g := store.PlacementGroupsByName.First(c, store.Key(c.Account, c.Region, name))
 		switch {
 		case g == nil:
 			return nil, noGroup(name)
@@ -99,7 +99,7 @@ func findGroup(c *action.Call, name, id string) (*model.PlacementGroup, error) {
 		}
 		return g, nil
 	}
-	if err := resource.PlacementGroupKind.Check(id); err != nil {
+	if err := resource.PlacementGroups.Kind.Check(id); err != nil {
 		return nil, err
 	}
 	if g, ok := resource.OwnedByID(store.PlacementGroups)(c, id); ok {
@@ -113,7 +113,7 @@ func (a *API) deletePlacementGroup(c *action.Call, in *gen.DeletePlacementGroupR
 	if err != nil {
 		return nil, err
 	}
-	for i := range store.Instances.By(c, "placement_group", g.ID) {
+	for i := range store.InstancesByPlacementGroup.All(c, g.ID) {
 		if lifecycle.State(c, i) != model.StateTerminated {
 			return nil, apierr.New("InvalidPlacementGroup.InUse", "The placement group '%s' is in use and may not be deleted.", g.Name)
 		}
@@ -158,7 +158,7 @@ func (a *API) describePlacementGroups(c *action.Call, in *gen.DescribePlacementG
 	}
 	all := iter.Seq[*model.PlacementGroup](slices.Values(named))
 	if len(in.GroupNames)+len(in.GroupIds) == 0 {
-		all = resource.OwnedRows(store.PlacementGroups)(c)
+		all = resource.OwnedRows(store.PlacementGroupsByAccount)(c)
 	}
 	out := &gen.DescribePlacementGroupsResult{PlacementGroups: []*gen.PlacementGroup{}}
 	for g := range all {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -64,7 +65,10 @@ func (k *vcpuClass) quota() quota.Quota {
 
 var (
 	quotaSnapshots = quota.Quota{Name: "snapshots-per-region", Default: 10000, Error: "SnapshotLimitExceeded", Noun: "snapshots", AWS: "ebs/L-309BACF6", Title: "Snapshots per Region", Capacity: true}
-	quotaHosts     = quota.Quota{Name: "dedicated-hosts-per-region", Default: 0, Error: "HostLimitExceeded", Noun: "Dedicated Hosts", AWS: "ec2", Title: "Dedicated Hosts per Region", Capacity: true}
+	quotaHosts     = resource.NewQuota(quota.Quota{
+		Name: "dedicated-hosts-per-region", Default: 0, Error: "HostLimitExceeded",
+		Noun: "Dedicated Hosts", AWS: "ec2", Title: "Dedicated Hosts per Region", Capacity: true,
+	}, resource.Total(store.DedicatedHostsByAccount, func(d *model.DedicatedHost) bool { return d.Released.IsZero() }))
 )
 
 // volumeCodes are Service Quotas' for the storage of each type of volume.
@@ -89,7 +93,7 @@ func quotaGiB(kind string) quota.Quota {
 }
 
 func capacityQuotas() []quota.Quota {
-	out := []quota.Quota{quotaSnapshots, quotaHosts, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB, quotaStore}
+	out := []quota.Quota{quotaSnapshots, quotaDevices, quotaMemory, quotaVolumeGiB, quotaSnapshotGiB, quotaStore}
 	for i := range vcpuClasses {
 		out = append(out, vcpuClasses[i].quota())
 	}
@@ -112,7 +116,7 @@ func (t *TypeTable) vcpus(r store.Reader, account, region string, class *vcpuCla
 			running += n * b.VCPUs
 		}
 	}
-	for cr := range store.CapacityReservations.By(r, "account", account) {
+	for cr := range store.CapacityReservationsByAccount.All(r, account) {
 		if cr.Region == region && cr.State == model.ReservationActive && classOf(cr.InstanceType) == class {
 			reserved += cr.Available() * cr.VCPUs
 		}
@@ -254,7 +258,7 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 	case quotaDevices.Name:
 		return devicesInUse(r, types, account, region), true
 	case quotaSnapshots.Name:
-		return store.Snapshots.Count(r, "owner", store.Key(account, region)), true
+		return store.SnapshotsByOwner.Count(r, store.Key(account, region)), true
 	case quotaSnapshotGiB.Name:
 		return store.SnapshotGiB(r, account, region), true
 	case quotaVolumeGiB.Name:
@@ -263,7 +267,7 @@ func Usage(r store.Reader, types *TypeTable, account, region string, q *quota.Qu
 		running, reserved := types.memoryMiB(r, account, region)
 		return (running + reserved + 1023) >> 10, true
 	}
-	if used := rowUsage()[q.Name]; used != nil {
+	if used := resource.UsageOf(q.Name); used != nil {
 		return used(r, model.Owned{Account: account, Region: region}), true
 	}
 	return 0, false

@@ -5,6 +5,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -28,7 +29,7 @@ var (
 // quotaStore limits the instance store of running instances, which takes room on the hosts' disks as volumes do.
 var quotaStore = quota.Quota{
 	Name: "instance-store-gb", Default: 4000, Error: "InstanceLimitExceeded", Noun: "GB of instance store", AWS: "ec2",
-	Title: "Instance store of running instances, in GB", Capacity: true, Since: 15,
+	Title: "Instance store of running instances, in GB", Capacity: true, Since: schema.AdoptedQuotas,
 	Used: func(r store.Reader, account, region string) (int, bool) { return storeGB(r, account, region), true },
 }
 
@@ -71,7 +72,7 @@ func (t *TypeTable) memoryMiB(r store.Reader, account, region string) (running, 
 			running += n * b.MemoryMiB
 		}
 	}
-	for cr := range store.CapacityReservations.By(r, "account", account) {
+	for cr := range store.CapacityReservationsByAccount.All(r, account) {
 		if cr.Region == region && cr.State == model.ReservationActive {
 			reserved += cr.Available() * cr.MemoryMiB
 		}
@@ -126,7 +127,7 @@ func CheckSnapshotQuota(c *action.Call, cloud map[string]int, sizes ...int) erro
 		return nil
 	}
 	count, limit := SnapshotQuota(cloud)(c, c.Owner())
-	if store.Snapshots.Count(c, "owner", store.Key(c.Account, c.Region))+len(sizes) > count {
+	if store.SnapshotsByOwner.Count(c, store.Key(c.Account, c.Region))+len(sizes) > count {
 		return apierr.New(quotaSnapshots.Error, "The maximum number of snapshots has been reached.")
 	}
 	used, more := store.SnapshotGiB(c, c.Account, c.Region), 0

@@ -17,34 +17,34 @@ import (
 
 // The rules that put things into the recycle bin are another service's: package rbin.
 func (a *API) registerRecycleBin(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ListSnapshotsInRecycleBin", Resource: "snapshot"}, listBinnedSnapshots)
-	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotFromRecycleBin", Mutates: true, Resource: "snapshot"}, restoreBinnedSnapshot)
-	wire.Handle(r, wire.Spec{Name: "ListImagesInRecycleBin", Resource: "image"}, listBinnedImages)
-	wire.Handle(r, wire.Spec{Name: "RestoreImageFromRecycleBin", Mutates: true, Resource: "image"}, restoreBinnedImage)
-	wire.Handle(r, wire.Spec{Name: "ListVolumesInRecycleBin", Resource: "volume"}, listBinnedVolumes)
-	wire.Handle(r, wire.Spec{Name: "RestoreVolumeFromRecycleBin", Mutates: true, Resource: "volume"}, restoreBinnedVolume)
+	wire.Handle(r, wire.Spec{Name: "ListSnapshotsInRecycleBin"}, listBinnedSnapshots)
+	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotFromRecycleBin", Resource: "snapshot", Mutates: true}, restoreBinnedSnapshot)
+	wire.Handle(r, wire.Spec{Name: "ListImagesInRecycleBin"}, listBinnedImages)
+	wire.Handle(r, wire.Spec{Name: "RestoreImageFromRecycleBin", Resource: "image", Mutates: true}, restoreBinnedImage)
+	wire.Handle(r, wire.Spec{Name: "ListVolumesInRecycleBin"}, listBinnedVolumes)
+	wire.Handle(r, wire.Spec{Name: "RestoreVolumeFromRecycleBin", Resource: "volume", Mutates: true}, restoreBinnedVolume)
 }
 
 // binListing lists the caller's things that are in the recycle bin.
-func binListing[R any](listed string, kind resource.IDKind, t *store.Table[*R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
+func binListing[R any](listed string, kind resource.IDKind, binned *store.Index[*R], id func(*R) string, owned func(*R) model.Owned, bin func(*R) model.Bin) *resource.Listing[*R] {
 	own := func(c *action.Call, r *R) bool {
 		return r != nil && bin(r).Holds() && owned(r).OwnedBy(c.Account, c.Region)
 	}
 	return &resource.Listing[*R]{
 		Action: listed, Kind: kind, ID: id, Limits: wire.PageLimits{Min: 5, Max: 1000},
 		Rows: func(c *action.Call) iter.Seq[*R] {
-			return resource.Where(t.By(c, "binned", store.InBin), func(r *R) bool { return own(c, r) })
+			return resource.Where(binned.All(c, store.InBin), func(r *R) bool { return own(c, r) })
 		},
-		Get: func(c *action.Call, id string) (*R, bool) { r := t.Get(c, id); return r, own(c, r) },
+		Get: func(c *action.Call, id string) (*R, bool) { r := binned.Table().Get(c, id); return r, own(c, r) },
 	}
 }
 
 var (
-	binnedSnapshots = binListing("ListSnapshotsInRecycleBin", resource.SnapshotKind, store.Snapshots, func(s *model.Snapshot) string { return s.ID },
+	binnedSnapshots = binListing("ListSnapshotsInRecycleBin", resource.Snapshots.Kind, store.SnapshotsByBinned, func(s *model.Snapshot) string { return s.ID },
 		func(s *model.Snapshot) model.Owned { return s.Owned }, func(s *model.Snapshot) model.Bin { return s.Bin })
-	binnedImages = binListing("ListImagesInRecycleBin", resource.ImageKind, store.Images, func(i *model.Image) string { return i.ID },
+	binnedImages = binListing("ListImagesInRecycleBin", resource.Images.Kind, store.ImagesByBinned, func(i *model.Image) string { return i.ID },
 		func(i *model.Image) model.Owned { return i.Owned }, func(i *model.Image) model.Bin { return i.Bin })
-	binnedVolumes = binListing("ListVolumesInRecycleBin", resource.VolumeKind, store.Volumes, resource.Volumes.ID,
+	binnedVolumes = binListing("ListVolumesInRecycleBin", resource.Volumes.Kind, store.VolumesByBinned, resource.Volumes.ID,
 		func(v *model.Volume) model.Owned { return v.Owned }, func(v *model.Volume) model.Bin { return v.Bin })
 )
 
@@ -83,7 +83,7 @@ func restoreBinnedImage(c *action.Call, in *gen.RestoreImageFromRecycleBinReques
 	if in.ImageId == nil {
 		return nil, resource.MissingParameter("imageId")
 	}
-	if err := resource.ImageKind.Check(*in.ImageId); err != nil {
+	if err := resource.Images.Kind.Check(*in.ImageId); err != nil {
 		return nil, err
 	}
 	i, ok := binnedImages.Get(c, *in.ImageId)

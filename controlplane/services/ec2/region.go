@@ -13,9 +13,9 @@ import (
 )
 
 func (a *API) registerRegions(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeRegions", Resource: "region"}, a.describeRegions)
-	wire.Handle(r, wire.Spec{Name: "DescribeAvailabilityZones", Resource: "availability-zone"}, a.describeAvailabilityZones)
-	wire.Handle(r, wire.Spec{Name: "DescribeAccountAttributes", Resource: "account"}, a.describeAccountAttributes)
+	wire.Handle(r, wire.Spec{Name: "DescribeRegions"}, a.describeRegions)
+	wire.Handle(r, wire.Spec{Name: "DescribeAvailabilityZones"}, a.describeAvailabilityZones)
+	wire.Handle(r, wire.Spec{Name: "DescribeAccountAttributes"}, a.describeAccountAttributes)
 }
 
 // notOptIn is the opt-in status of everything here.

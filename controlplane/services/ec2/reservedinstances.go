@@ -24,9 +24,9 @@ const standardOffering = "standard"
 
 func (a *API) registerReservedInstances(r *wire.Registry[*action.Call]) {
 	const kind = "reserved-instances"
-	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstancesOfferings", Resource: kind}, describeReservedOfferings)
-	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstances", Resource: kind}, describeReservedInstances)
-	wire.Handle(r, wire.Spec{Name: "PurchaseReservedInstancesOffering", Resource: kind, Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstancesOfferings"}, describeReservedOfferings)
+	wire.Handle(r, wire.Spec{Name: "DescribeReservedInstances"}, describeReservedInstances)
+	wire.Handle(r, wire.Spec{Name: "PurchaseReservedInstancesOffering", Resource: "account", Mutates: true,
 		Partial: "no queued purchases; the discount applies to one instance size"}, a.purchaseReserved)
 }
 

@@ -6,25 +6,26 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // registerSerialConsole adds what an account says of its instances' serial consoles. SSH, the web console and `mica console`
 // go by it.
 func (a *API) registerSerialConsole(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "GetSerialConsoleAccessStatus", Resource: "account"}, func(c *action.Call, _ *gen.GetSerialConsoleAccessStatusRequest) (*gen.GetSerialConsoleAccessStatusResult, error) {
+	wire.Handle(r, wire.Spec{Name: "GetSerialConsoleAccessStatus"}, func(c *action.Call, _ *gen.GetSerialConsoleAccessStatusRequest) (*gen.GetSerialConsoleAccessStatusResult, error) {
 		return &gen.GetSerialConsoleAccessStatusResult{SerialConsoleAccessEnabled: new(store.Accounts.Get(c, c.Account).SerialConsole(c.Region))}, nil
 	})
-	wire.Handle(r, wire.Spec{Name: "EnableSerialConsoleAccess", Mutates: true, Resource: "account"}, func(c *action.Call, _ *gen.EnableSerialConsoleAccessRequest) (*gen.EnableSerialConsoleAccessResult, error) {
+	wire.Handle(r, wire.Spec{Name: "EnableSerialConsoleAccess", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.EnableSerialConsoleAccessRequest) (*gen.EnableSerialConsoleAccessResult, error) {
 		return &gen.EnableSerialConsoleAccessResult{SerialConsoleAccessEnabled: new(true)}, setSerialConsole(c, true)
 	})
-	wire.Handle(r, wire.Spec{Name: "DisableSerialConsoleAccess", Mutates: true, Resource: "account"}, func(c *action.Call, _ *gen.DisableSerialConsoleAccessRequest) (*gen.DisableSerialConsoleAccessResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableSerialConsoleAccess", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.DisableSerialConsoleAccessRequest) (*gen.DisableSerialConsoleAccessResult, error) {
 		return &gen.DisableSerialConsoleAccessResult{SerialConsoleAccessEnabled: new(false)}, setSerialConsole(c, false)
 	})
 }
 
 func setSerialConsole(c *action.Call, on bool) error {
-	if !c.Knows(2) {
+	if !c.Knows(schema.AccountSettings) {
 		return store.ErrUpgrading
 	}
 	next := *store.Accounts.Get(c, c.Account)

@@ -20,15 +20,15 @@ import (
 )
 
 func (a *API) registerSnapshots(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSnapshot", Mutates: true, Resource: "snapshot"}, a.createSnapshot)
+	wire.Handle(r, wire.Spec{Name: "CreateSnapshot", Resource: "+snapshot volume", Mutates: true}, a.createSnapshot)
 	wire.Check(r, "CreateSnapshot", checkCreateSnapshot)
 	wire.Awaits(r, "CreateSnapshot", func(c *action.Call, made string) bool { return begun(store.Snapshots.Get(c, made)) })
 	a.registerCreateSnapshots(r)
-	wire.Handle(r, wire.Spec{Name: "CopySnapshot", Mutates: true, Resource: "snapshot", Partial: "only within this cloud"}, a.copySnapshot)
+	wire.Handle(r, wire.Spec{Name: "CopySnapshot", Resource: "+snapshot", Mutates: true, Partial: "only within this cloud"}, a.copySnapshot)
 	wire.Check(r, "CopySnapshot", checkCopySnapshot)
-	wire.Handle(r, wire.Spec{Name: "DeleteSnapshot", Mutates: true, Resource: "snapshot"}, a.deleteSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DeleteSnapshot", Resource: "snapshot", Mutates: true}, a.deleteSnapshot)
 	a.revealMissingSnapshots(r)
-	wire.Handle(r, wire.Spec{Name: "DescribeSnapshots", Resource: "snapshot"}, a.describeSnapshots)
+	wire.Handle(r, wire.Spec{Name: "DescribeSnapshots"}, a.describeSnapshots)
 	a.registerSnapshotSharing(r)
 	a.registerSnapshotLocks(r)
 	a.registerSnapshotTiers(r)
@@ -131,12 +131,12 @@ func ownSnapshot(c *action.Call, id *string) (*model.Snapshot, error) {
 	if id == nil {
 		return nil, resource.MissingParameter("snapshotId")
 	}
-	if err := resource.SnapshotKind.Check(*id); err != nil {
+	if err := resource.Snapshots.Kind.Check(*id); err != nil {
 		return nil, err
 	}
 	s, ok := snapshotByID(c, *id)
 	if !ok {
-		return nil, resource.SnapshotKind.NotFound(*id)
+		return nil, resource.Snapshots.Kind.NotFound(*id)
 	}
 	return s, nil
 }
@@ -191,7 +191,7 @@ func deleteWithImage(c *action.Call, i *model.Image) ([]*gen.DeleteSnapshotRetur
 
 var snapshotListing = &resource.Listing[*model.Snapshot]{
 	Action: "DescribeSnapshots",
-	Kind:   resource.SnapshotKind,
+	Kind:   resource.Snapshots.Kind,
 	Rows:   visibleSnapshots,
 	Get:    visibleSnapshot,
 	ID:     func(s *model.Snapshot) string { return s.ID },
@@ -218,9 +218,9 @@ var snapshotListing = &resource.Listing[*model.Snapshot]{
 // snapshots yields the caller's, with those that imported images have: these are no rows.
 func snapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 	var all []*model.Snapshot
-	all = slices.AppendSeq(all, resource.OwnedRows(store.Snapshots)(c))
+	all = slices.AppendSeq(all, resource.OwnedRows(store.SnapshotsByAccount)(c))
 	seen := map[string]bool{}
-	for i := range resource.OwnedRows(store.Images)(c) {
+	for i := range resource.OwnedRows(store.ImagesByAccount)(c) {
 		if s := importedSnapshot(c, i); s != nil && !seen[s.ID] {
 			seen[s.ID] = true
 			all = append(all, s)
@@ -234,7 +234,7 @@ func snapshotByID(c *action.Call, id string) (*model.Snapshot, bool) {
 	if s, ok := resource.OwnedByID(store.Snapshots)(c, id); ok {
 		return s, true
 	}
-	for i := range resource.OwnedRows(store.Images)(c) {
+	for i := range resource.OwnedRows(store.ImagesByAccount)(c) {
 		if s := importedSnapshot(c, i); s != nil && s.ID == id {
 			return s, true
 		}

@@ -34,7 +34,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 	if err := checkCopySnapshot(in); err != nil {
 		return nil, err
 	}
-	if err := resource.SnapshotKind.Check(*in.SourceSnapshotId); err != nil {
+	if err := resource.Snapshots.Kind.Check(*in.SourceSnapshotId); err != nil {
 		return nil, err
 	}
 	of := store.Snapshots.Get(c, *in.SourceSnapshotId)
@@ -44,7 +44,7 @@ func (a *API) copySnapshot(c *action.Call, in *gen.CopySnapshotRequest) (*gen.Co
 			return nil, apierr.New("Unsupported",
 				"The snapshot '%s' is the file of an imported image and cannot be copied. Use the snapshot directly.", s.ID)
 		}
-		return nil, resource.SnapshotKind.NotFound(*in.SourceSnapshotId)
+		return nil, resource.Snapshots.Kind.NotFound(*in.SourceSnapshotId)
 	case of.State != model.SnapshotCompleted:
 		return nil, apierr.New("IncorrectState", "The snapshot '%s' is %s. It must be 'completed' to be copied.", of.ID, of.State)
 	case of.Tier.Away(c.Now()):

@@ -19,15 +19,15 @@ import (
 
 // Fast restores are kept and shown. Nothing is loaded ahead: every volume of a snapshot can be used at once.
 func (a *API) registerFastRestores(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.enableFastRestores)
+	wire.Handle(r, wire.Spec{Name: "EnableFastSnapshotRestores", Resource: "snapshot", Mutates: true}, a.enableFastRestores)
 	wire.Check(r, "EnableFastSnapshotRestores", func(in *gen.EnableFastSnapshotRestoresRequest) error {
 		return checkFastRestoreZones(in.AvailabilityZones, in.AvailabilityZoneIds)
 	})
-	wire.Handle(r, wire.Spec{Name: "DisableFastSnapshotRestores", Mutates: true, Resource: "snapshot"}, a.disableFastRestores)
+	wire.Handle(r, wire.Spec{Name: "DisableFastSnapshotRestores", Resource: "snapshot", Mutates: true}, a.disableFastRestores)
 	wire.Check(r, "DisableFastSnapshotRestores", func(in *gen.DisableFastSnapshotRestoresRequest) error {
 		return checkFastRestoreZones(in.AvailabilityZones, in.AvailabilityZoneIds)
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeFastSnapshotRestores", Resource: "snapshot"}, a.describeFastRestores)
+	wire.Handle(r, wire.Spec{Name: "DescribeFastSnapshotRestores"}, a.describeFastRestores)
 }
 
 const fastRestoreReason = "Client.UserInitiated"
@@ -76,7 +76,7 @@ func (a *API) enableFastRestores(c *action.Call, in *gen.EnableFastSnapshotResto
 		return nil, err
 	}
 	have := 0
-	for s := range resource.OwnedRows(store.Snapshots)(c) {
+	for s := range resource.OwnedRows(store.SnapshotsByAccount)(c) {
 		have += len(s.FastRestores)
 	}
 	out := &gen.EnableFastSnapshotRestoresResult{Successful: []*gen.EnableFastSnapshotRestoreSuccessItem{}, Unsuccessful: []*gen.EnableFastSnapshotRestoreErrorItem{}}
@@ -160,10 +160,10 @@ type fastRestore struct {
 
 func (a *API) describeFastRestores(c *action.Call, in *gen.DescribeFastSnapshotRestoresRequest) (*gen.DescribeFastSnapshotRestoresResult, error) {
 	l := resource.Listing[fastRestore]{
-		Action: "DescribeFastSnapshotRestores", Kind: resource.SnapshotKind, ID: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, Limits: wire.PageLimits{Min: 1, Max: 200},
+		Action: "DescribeFastSnapshotRestores", Kind: resource.Snapshots.Kind, ID: func(f fastRestore) string { return store.Key(f.ID, f.zone) }, Limits: wire.PageLimits{Min: 1, Max: 200},
 		Rows: func(c *action.Call) iter.Seq[fastRestore] {
 			return func(yield func(fastRestore) bool) {
-				for s := range resource.OwnedRows(store.Snapshots)(c) {
+				for s := range resource.OwnedRows(store.SnapshotsByAccount)(c) {
 					for _, zone := range slices.Sorted(maps.Keys(s.FastRestores)) {
 						if !yield(fastRestore{s, zone}) {
 							return

@@ -16,10 +16,10 @@ import (
 )
 
 func (a *API) registerSnapshotLocks(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "LockSnapshot", Mutates: true, Resource: "snapshot"}, lockSnapshot)
+	wire.Handle(r, wire.Spec{Name: "LockSnapshot", Resource: "snapshot", Mutates: true}, lockSnapshot)
 	wire.Check(r, "LockSnapshot", checkLockSnapshot)
-	wire.Handle(r, wire.Spec{Name: "UnlockSnapshot", Mutates: true, Resource: "snapshot"}, unlockSnapshot)
-	wire.Handle(r, wire.Spec{Name: "DescribeLockedSnapshots", Resource: "snapshot"}, describeLockedSnapshots)
+	wire.Handle(r, wire.Spec{Name: "UnlockSnapshot", Resource: "snapshot", Mutates: true}, unlockSnapshot)
+	wire.Handle(r, wire.Spec{Name: "DescribeLockedSnapshots"}, describeLockedSnapshots)
 }
 
 // How long a lock may last, in days, and its cooling-off period, in hours.
@@ -116,8 +116,8 @@ func lockInfo(s *model.Snapshot, now time.Time) *gen.LockedSnapshotsInfo {
 
 func describeLockedSnapshots(c *action.Call, in *gen.DescribeLockedSnapshotsRequest) (*gen.DescribeLockedSnapshotsResult, error) {
 	l := resource.Listing[*model.Snapshot]{
-		Action: "DescribeLockedSnapshots", Kind: resource.SnapshotKind, Get: snapshotByID, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
-		Rows: resource.OwnedRows(store.Snapshots),
+		Action: "DescribeLockedSnapshots", Kind: resource.Snapshots.Kind, Get: snapshotByID, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
+		Rows: resource.OwnedRows(store.SnapshotsByAccount),
 		Filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
 			"lock-state": func(s *model.Snapshot) []string { return resource.StringValue(s.LockState(c.Now())) },
 		}},

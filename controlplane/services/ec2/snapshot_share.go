@@ -13,16 +13,17 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifySnapshotAttribute", Mutates: true, Resource: "snapshot"}, modifySnapshotAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifySnapshotAttribute", Resource: "snapshot", Mutates: true}, modifySnapshotAttribute)
 	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotAttribute", Resource: "snapshot"}, describeSnapshotAttribute)
-	wire.Handle(r, wire.Spec{Name: "ResetSnapshotAttribute", Mutates: true, Resource: "snapshot"}, resetSnapshotAttribute)
-	wire.Handle(r, wire.Spec{Name: "EnableSnapshotBlockPublicAccess", Mutates: true, Resource: "account"}, func(c *action.Call, in *gen.EnableSnapshotBlockPublicAccessRequest) (*gen.EnableSnapshotBlockPublicAccessResult, error) {
+	wire.Handle(r, wire.Spec{Name: "ResetSnapshotAttribute", Resource: "snapshot", Mutates: true}, resetSnapshotAttribute)
+	wire.Handle(r, wire.Spec{Name: "EnableSnapshotBlockPublicAccess", Resource: "account", Mutates: true}, func(c *action.Call, in *gen.EnableSnapshotBlockPublicAccessRequest) (*gen.EnableSnapshotBlockPublicAccessResult, error) {
 		if in.State == nil {
 			return nil, resource.MissingParameter("state")
 		}
@@ -32,16 +33,16 @@ func (a *API) registerSnapshotSharing(r *wire.Registry[*action.Call]) {
 		}
 		return &gen.EnableSnapshotBlockPublicAccessResult{State: in.State}, blockSharing(c, *in.State)
 	})
-	wire.Handle(r, wire.Spec{Name: "DisableSnapshotBlockPublicAccess", Mutates: true, Resource: "account"}, func(c *action.Call, _ *gen.DisableSnapshotBlockPublicAccessRequest) (*gen.DisableSnapshotBlockPublicAccessResult, error) {
+	wire.Handle(r, wire.Spec{Name: "DisableSnapshotBlockPublicAccess", Resource: "account", Mutates: true}, func(c *action.Call, _ *gen.DisableSnapshotBlockPublicAccessRequest) (*gen.DisableSnapshotBlockPublicAccessResult, error) {
 		return &gen.DisableSnapshotBlockPublicAccessResult{State: new(lifecycle.SharingUnblocked)}, blockSharing(c, lifecycle.SharingUnblocked)
 	})
-	wire.Handle(r, wire.Spec{Name: "GetSnapshotBlockPublicAccessState", Resource: "account"}, func(c *action.Call, _ *gen.GetSnapshotBlockPublicAccessStateRequest) (*gen.GetSnapshotBlockPublicAccessStateResult, error) {
+	wire.Handle(r, wire.Spec{Name: "GetSnapshotBlockPublicAccessState"}, func(c *action.Call, _ *gen.GetSnapshotBlockPublicAccessStateRequest) (*gen.GetSnapshotBlockPublicAccessStateResult, error) {
 		return &gen.GetSnapshotBlockPublicAccessStateResult{State: new(lifecycle.SharingBlocked(c, c.Owner()))}, nil
 	})
 }
 
 func blockSharing(c *action.Call, state string) error {
-	if !c.Knows(2) {
+	if !c.Knows(schema.AccountSettings) {
 		return store.ErrUpgrading
 	}
 	if state == lifecycle.SharingUnblocked {
@@ -61,7 +62,7 @@ func usable(c *action.Call, s *model.Snapshot, region string) bool {
 func visibleSnapshots(c *action.Call) iter.Seq[*model.Snapshot] {
 	all := slices.Collect(snapshots(c))
 	for _, with := range []string{c.Account, "all"} {
-		for s := range store.Snapshots.By(c, "shared", with) {
+		for s := range store.SnapshotsByShared.All(c, with) {
 			if s.Account != c.Account && usable(c, s, c.Region) {
 				all = append(all, asShared(s))
 			}

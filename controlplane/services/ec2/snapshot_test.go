@@ -132,7 +132,7 @@ func TestOfAllVolumes(t *testing.T) {
 	i := c.running("BlockDeviceMapping.1.DeviceName", "/dev/sdf", "BlockDeviceMapping.1.Ebs.VolumeSize", "3", "BlockDeviceMapping.2.DeviceName", "/dev/sdg", "BlockDeviceMapping.2.Ebs.VolumeSize", "2")
 	data := map[string]string{}
 	c.update(func(tx *store.Tx) error {
-		for v := range store.Volumes.By(tx, "instance", i) {
+		for v := range store.VolumesByInstance.All(tx, i) {
 			data[v.Device] = v.ID
 		}
 		return nil
@@ -175,7 +175,7 @@ func TestOfAllVolumes(t *testing.T) {
 	copied := run(image)
 	c.update(func(tx *store.Tx) error {
 		sizes := map[string]int{}
-		for v := range store.Volumes.By(tx, "instance", copied) {
+		for v := range store.VolumesByInstance.All(tx, copied) {
 			sizes[v.Device] = v.SizeGiB
 			if (v.SnapshotID != "") != (v.Device != "/dev/sdh") {
 				t.Errorf("%s is of the snapshot %q", v.Device, v.SnapshotID)

@@ -15,9 +15,9 @@ import (
 )
 
 func (a *API) registerSnapshotTiers(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifySnapshotTier", Mutates: true, Resource: "snapshot"}, modifySnapshotTier)
-	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotTier", Mutates: true, Resource: "snapshot"}, restoreSnapshotTier)
-	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotTierStatus", Resource: "snapshot"}, describeSnapshotTiers)
+	wire.Handle(r, wire.Spec{Name: "ModifySnapshotTier", Resource: "snapshot", Mutates: true}, modifySnapshotTier)
+	wire.Handle(r, wire.Spec{Name: "RestoreSnapshotTier", Resource: "snapshot", Mutates: true}, restoreSnapshotTier)
+	wire.Handle(r, wire.Spec{Name: "DescribeSnapshotTierStatus"}, describeSnapshotTiers)
 }
 
 // What can last have become of a snapshot's tier.
@@ -93,8 +93,8 @@ func restoreSnapshotTier(c *action.Call, in *gen.RestoreSnapshotTierRequest) (*g
 
 func describeSnapshotTiers(c *action.Call, in *gen.DescribeSnapshotTierStatusRequest) (*gen.DescribeSnapshotTierStatusResult, error) {
 	l := resource.Listing[*model.Snapshot]{
-		Action: "DescribeSnapshotTierStatus", Kind: resource.SnapshotKind, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
-		Rows: resource.OwnedRows(store.Snapshots),
+		Action: "DescribeSnapshotTierStatus", Kind: resource.Snapshots.Kind, ID: snapshotListing.ID, Limits: wire.PageLimits{Min: 5, Max: 1000},
+		Rows: resource.OwnedRows(store.SnapshotsByAccount),
 		Filters: wire.FilterTable[*model.Snapshot]{Fields: map[string]func(*model.Snapshot) []string{
 			"last-tiering-operation": func(s *model.Snapshot) []string { return resource.StringValue(s.Tier.Last) },
 			"snapshot-id":            func(s *model.Snapshot) []string { return resource.StringValue(s.ID) },

@@ -19,7 +19,7 @@ import (
 )
 
 func (a *API) registerCreateSnapshots(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSnapshots", Mutates: true, Resource: "snapshot"}, a.createSnapshots)
+	wire.Handle(r, wire.Spec{Name: "CreateSnapshots", Resource: "+snapshot instance volume", Mutates: true}, a.createSnapshots)
 	wire.Check(r, "CreateSnapshots", checkCreateSnapshots)
 	wire.Awaits(r, "CreateSnapshots", allBegun)
 }
@@ -30,7 +30,7 @@ func allBegun(c *action.Call, made string) bool {
 	if s == nil || s.Moment == "" {
 		return begun(s)
 	}
-	for x := range store.Snapshots.By(c, "account", s.Account) {
+	for x := range store.SnapshotsByAccount.All(c, s.Account) {
 		if x.Moment == s.Moment && !begun(x) {
 			return false
 		}
@@ -98,7 +98,7 @@ func (a *API) createSnapshots(c *action.Call, in *gen.CreateSnapshotsRequest) (*
 func chosenVolumes(c *action.Call, i *model.Instance, in *gen.InstanceSpecification) ([]*model.Volume, error) {
 	data := lifecycle.DataVolumes(c, i)
 	for _, id := range in.ExcludeDataVolumeIds {
-		if err := resource.VolumeKind.Check(id); err != nil {
+		if err := resource.Volumes.Kind.Check(id); err != nil {
 			return nil, err
 		}
 		if id == i.RootVolume {

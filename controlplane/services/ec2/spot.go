@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -28,11 +29,11 @@ const maxSpotAtOnce, maxSpotRequests = 100, 10_000
 const spotProduct = "Linux/UNIX"
 
 func (a *API) registerSpot(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Mutates: true, Resource: resource.SpotRequests.Name, Partial: "no launch groups, no hibernation"},
+	wire.Handle(r, wire.Spec{Name: "RequestSpotInstances", Resource: "+spot-instances-request", Mutates: true, Partial: "no launch groups, no hibernation"},
 		a.requestSpot)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests", Resource: resource.SpotRequests.Name}, describeSpotRequests)
-	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Mutates: true, Resource: resource.SpotRequests.Name}, cancelSpotRequests)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory", Resource: "*"}, a.describeSpotPrices)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotInstanceRequests"}, describeSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotInstanceRequests", Resource: "spot-instances-request", Mutates: true}, cancelSpotRequests)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotPriceHistory"}, a.describeSpotPrices)
 }
 
 // alike copies a value of the API into another type that has members of the same names. Those of other types stay empty.
@@ -66,7 +67,7 @@ func (a *API) resolveMarket(c *action.Call, l *launch) (err error) {
 	}
 	r.MaxPrice, _ = strconv.ParseFloat(ptr.Val(o.MaxPrice), 64)
 	switch minutes := ptr.Val(o.BlockDurationMinutes); {
-	case !c.Knows(5), minutes != 0 && !c.Knows(9):
+	case !c.Knows(schema.Spot), minutes != 0 && !c.Knows(schema.LaunchOptions):
 		return store.ErrUpgrading
 	case ptr.Or(m.MarketType, "spot") != "spot", r.Action == "hibernate", l.place.Tenancy == resource.TenancyHost, l.place.Target != "":
 		return apierr.New("Unsupported",
@@ -179,7 +180,7 @@ func (a *API) requestSpot(c *action.Call, in *gen.RequestSpotInstancesRequest) (
 		return nil, apierr.New("Unsupported", "The requested configuration is currently not supported: launch groups and Availability Zone groups.")
 	case n < 1 || n > maxSpotAtOnce:
 		return nil, apierr.New("InvalidParameterValue", "InstanceCount must be from 1 to %d.", maxSpotAtOnce)
-	case store.SpotRequests.Count(c, "account", c.Account)+n > maxSpotRequests:
+	case store.SpotRequestsByAccount.Count(c, c.Account)+n > maxSpotRequests:
 		return nil, apierr.New("MaxSpotInstanceCountExceeded",
 			"You have reached the limit of %d Spot requests. Requests that were closed or cancelled in the last four hours count toward the limit.",
 			maxSpotRequests)
@@ -212,7 +213,7 @@ func (a *API) moreOpenRequests(c *action.Call, t *InstanceType, n int) error {
 	if limit >= quota.Unlimited {
 		return nil
 	}
-	for r := range store.SpotRequests.By(c, "open", store.Key(c.Account, c.Region)) {
+	for r := range store.SpotRequestsByOpen.All(c, store.Key(c.Account, c.Region)) {
 		if wanted > limit {
 			break
 		}

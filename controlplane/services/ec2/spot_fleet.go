@@ -20,13 +20,12 @@ import (
 // A Spot fleet is a fleet by an older API. This file translates, and the same control loop keeps both.
 
 func (a *API) registerSpotFleets(r *wire.Registry[*action.Call]) {
-	name := resource.SpotFleets.Name
-	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Mutates: true, Resource: name,
+	wire.Handle(r, wire.Spec{Name: "RequestSpotFleet", Resource: "+spot-fleet-request", Mutates: true,
 		Partial: "same limits as CreateFleet; no load balancers"}, a.requestSpotFleet)
-	wire.Handle(r, wire.Spec{Name: "ModifySpotFleetRequest", Mutates: true, Resource: name}, a.modifySpotFleet)
-	wire.Handle(r, wire.Spec{Name: "CancelSpotFleetRequests", Mutates: true, Resource: name}, cancelSpotFleets)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetRequests", Resource: name}, describeSpotFleets)
-	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetInstances", Resource: name}, describeSpotFleetInstances)
+	wire.Handle(r, wire.Spec{Name: "ModifySpotFleetRequest", Resource: "spot-fleet-request", Mutates: true}, a.modifySpotFleet)
+	wire.Handle(r, wire.Spec{Name: "CancelSpotFleetRequests", Resource: "spot-fleet-request", Mutates: true}, cancelSpotFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetRequests"}, describeSpotFleets)
+	wire.Handle(r, wire.Spec{Name: "DescribeSpotFleetInstances", Resource: "spot-fleet-request"}, describeSpotFleetInstances)
 }
 
 func isSpotFleet(id string) bool { return strings.HasPrefix(id, ids.SpotFleet+"-") }
@@ -105,12 +104,12 @@ func (a *API) requestSpotFleet(c *action.Call, request *gen.RequestSpotFleetRequ
 	if err := cmp.Or(err, a.setSpotFleet(c, f, in), a.delegateFleet(c, f)); err != nil {
 		return nil, err
 	}
-	for other := range resource.OwnedRows(store.SpotFleets)(c) { // this action has its client token inside, where the front does not look
+	for other := range resource.OwnedRows(store.SpotFleetsByAccount)(c) { // this action has its client token inside, where the front does not look
 		if ptr.Val(in.ClientToken) != "" && ptr.Val(unpacked[gen.SpotFleetRequestConfigData](other.Config).ClientToken) == *in.ClientToken {
 			return &gen.RequestSpotFleetResponse{SpotFleetRequestId: &other.ID}, nil
 		}
 	}
-	if store.SpotFleets.Count(c, "account", c.Account) >= maxFleets {
+	if store.SpotFleetsByAccount.Count(c, c.Account) >= maxFleets {
 		return nil, apierr.New("MaxSpotFleetRequestCountExceeded",
 			"You have reached the limit of %d Spot fleets. Fleets that were cancelled in the last four hours count toward the limit.", maxFleets)
 	}
@@ -122,7 +121,7 @@ func getSpotFleet(c *action.Call, id string) (*model.Fleet, error) {
 	if f, ok := resource.OwnedByID(store.SpotFleets)(c, id); ok {
 		return new(*f), nil
 	}
-	return nil, cmp.Or(resource.SpotFleetKind.Check(id), resource.SpotFleetKind.NotFound(id))
+	return nil, cmp.Or(resource.SpotFleets.Kind.Check(id), resource.SpotFleets.Kind.NotFound(id))
 }
 
 func (a *API) modifySpotFleet(c *action.Call, in *gen.ModifySpotFleetRequestRequest) (*gen.ModifySpotFleetRequestResponse, error) {

@@ -33,7 +33,7 @@ func (t *InstanceType) onDemand(prices price.List) float64 {
 // prices returns a zone's history. It is written while the region has Spot requests; else the present use gives the last price.
 func (a *API) prices(c *action.Call, zone string) []model.PricePoint {
 	history := ptr.Val(store.SpotPrices.Get(c, zone)).History
-	if len(history) > 0 && store.SpotRequests.Has(c, "region", c.Region) {
+	if len(history) > 0 && store.SpotRequestsByRegion.Has(c, c.Region) {
 		return history
 	}
 	return append(slices.Clip(history), model.PricePoint{At: c.Now().Truncate(priceEvery), Share: lifecycle.RoomIn(c, a.deps.Placement, c.Region, zone).Price()})

@@ -24,9 +24,9 @@ const (
 )
 
 func (a *API) registerTags(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateTags", Resource: "tag", Mutates: true}, a.createTags)
-	wire.Handle(r, wire.Spec{Name: "DeleteTags", Resource: "tag", Mutates: true}, a.deleteTags)
-	wire.Handle(r, wire.Spec{Name: "DescribeTags", Resource: "tag"}, a.describeTags)
+	wire.Handle(r, wire.Spec{Name: "CreateTags", Resource: "*", Mutates: true}, a.createTags)
+	wire.Handle(r, wire.Spec{Name: "DeleteTags", Resource: "*", Mutates: true}, a.deleteTags)
+	wire.Handle(r, wire.Spec{Name: "DescribeTags"}, a.describeTags)
 	wire.Check(r, "CreateTags", checkCreateTags)
 	wire.Check(r, "DeleteTags", checkDeleteTags)
 }
@@ -48,51 +48,6 @@ func checkDeleteTags(in *gen.DeleteTagsRequest) error {
 	return nil
 }
 
-// taggables are all resources with tags.
-var taggables = []resource.Taggable{
-	resource.CapacityReservations.Taggable(),
-	resource.DedicatedHosts.Taggable(),
-	resource.DHCPOptions.Taggable(),
-	resource.EgressOnlyGateways.Taggable(),
-	resource.ElasticIPs.Taggable(),
-	resource.NewType("export-image-task", resource.ExportImageTaskKind, store.ImageTasks).Taggable(),
-	resource.NewType("import-image-task", resource.ImportImageTaskKind, store.ImageTasks).Taggable(),
-	resource.NewType("import-snapshot-task", resource.ImportSnapshotTaskKind, store.ImageTasks).Taggable(),
-	resource.LaunchTemplates.Taggable(),
-	resource.MirrorTargets.Taggable(), resource.MirrorFilters.Taggable(), resource.MirrorRules.Taggable(), resource.MirrorSessions.Taggable(),
-	resource.NATGateways.Taggable(),
-	resource.SpotRequests.Taggable(), resource.Fleets.Taggable(), resource.SpotFleets.Taggable(),
-	resource.ConnectEndpoints.Taggable(),
-	resource.CIDRReservations.Taggable(),
-	resource.Peerings.Taggable(),
-	resource.Images.Taggable(),
-	resource.Instances.Taggable(),
-	resource.InternetGateways.Taggable(),
-	resource.VPNGateways.Taggable(),
-	resource.CustomerGateways.Taggable(),
-	resource.ClientVPNEndpoints.Taggable(),
-	resource.PublicAccessExclusions.Taggable(),
-	resource.KeyPairs.Taggable(),
-	resource.NetworkACLs.Taggable(),
-	resource.PlacementGroups.Taggable(),
-	resource.PrefixLists.Taggable(),
-	resource.VPCEndpoints.Taggable(),
-	resource.EndpointServices.Taggable(),
-	resource.Interfaces.Taggable(),
-	resource.ReservedInstances.Taggable(),
-	resource.RouteTables.Taggable(),
-	resource.SecurityGroups.Taggable(),
-	resource.SecurityRules.Taggable(),
-	resource.Snapshots.Taggable(),
-	resource.Subnets.Taggable(),
-	resource.FlowLogs.Taggable(),
-	resource.InsightsPaths.Taggable(),
-	resource.InsightsAnalyses.Taggable(),
-	resource.Volumes.Taggable(),
-	resource.RootTasks.Taggable(),
-	resource.VPCs.Taggable(),
-}
-
 // resolveTagged finds the tables of the resources of a tag request. All must exist.
 func resolveTagged(c *action.Call, resources []string) ([]resource.Taggable, error) {
 	if len(resources) > maxTaggedResources {
@@ -100,11 +55,11 @@ func resolveTagged(c *action.Call, resources []string) ([]resource.Taggable, err
 	}
 	out := make([]resource.Taggable, len(resources))
 	for i, id := range resources {
-		k := slices.IndexFunc(taggables, func(t resource.Taggable) bool { return t.Kind.Check(id) == nil })
+		k := slices.IndexFunc(resource.Taggables(), func(t resource.Taggable) bool { return t.Kind.Check(id) == nil })
 		if k < 0 {
 			return nil, apierr.New("InvalidID", "The ID '%s' is not valid", apierr.Clip(id))
 		}
-		out[i] = taggables[k]
+		out[i] = resource.Taggables()[k]
 		if _, ok := out[i].Get(c, id); !ok {
 			return nil, out[i].Kind.NotFound(id)
 		}
@@ -210,7 +165,7 @@ func (a *API) describeTags(c *action.Call, in *gen.DescribeTagsRequest) (*gen.De
 		return nil, err
 	}
 	var all []tagRow
-	for _, t := range taggables {
+	for _, t := range resource.Taggables() {
 		for id, tags := range t.All(c) {
 			if t.ResourceType == "image" && store.Images.Get(c.Tx, id).State == imageDeregistered {
 				continue // its row stays, but the image no longer exists
@@ -245,12 +200,12 @@ func resourceTags(c *action.Call, a arn.ARN) model.Tags {
 		}
 		return nil
 	case "placement-group":
-		if g := store.PlacementGroups.First(c, "name", store.Key(c.Account, c.Region, id)); g != nil {
+		if g := store.PlacementGroupsByName.First(c, store.Key(c.Account, c.Region, id)); g != nil {
 			return g.Tags
 		}
 		return nil
 	}
-	for _, t := range taggables {
+	for _, t := range resource.Taggables() {
 		if t.ResourceType == resourceType && t.Kind.Valid(id) {
 			tags, _ := t.Get(c, id)
 			return tags

@@ -51,7 +51,7 @@ func (w *world) oneOfEach() map[string]string {
 			"security-group":      ec2test.First(store.SecurityGroups.List(tx)).ID,
 			"security-group-rule": ec2test.First(store.SecurityRules.List(tx)).ID,
 		}
-		for _, t := range taggables {
+		for _, t := range resource.Taggables() {
 			if out[t.ResourceType] != "" {
 				continue
 			}
@@ -83,8 +83,8 @@ func (w *world) oneOfEach() map[string]string {
 func TestTagsOfEveryResource(t *testing.T) {
 	w := newWorld(t)
 	each := w.oneOfEach()
-	if len(each) != len(taggables) {
-		t.Fatalf("%d types of %d are tested", len(each), len(taggables))
+	if len(each) != len(resource.Taggables()) {
+		t.Fatalf("%d types of %d are tested", len(each), len(resource.Taggables()))
 	}
 	var all, want []string
 	for kind, id := range each {

@@ -3,6 +3,7 @@ package ec2
 import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -13,7 +14,7 @@ import (
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
 		names := &accessOf{Call: c}
-		for _, kind := range taggables {
+		for _, kind := range resource.Taggables() {
 			for id, tags := range kind.All(c) {
 				all[names.arnOf(kind.ResourceType, nameInARN(c, kind.ResourceType, id))] = tags
 			}
@@ -47,7 +48,7 @@ func taggedID(t kit.TagTarget) string {
 	case "key-pair":
 		return ptr.Val(keyPairNamed(c, name)).ID
 	case "placement-group":
-		return ptr.Val(store.PlacementGroups.First(c, "name", store.Key(c.Account, c.Region, name))).ID
+		return ptr.Val(store.PlacementGroupsByName.First(c, store.Key(c.Account, c.Region, name))).ID
 	}
 	return name
 }

@@ -15,11 +15,11 @@ import (
 )
 
 func (a *API) registerTopology(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTopology", Resource: "instance"}, describeTopology)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceTopology"}, describeTopology)
 }
 
 var topologyListing = &resource.Listing[*instanceRow]{
-	Action: "DescribeInstanceTopology", Kind: resource.InstanceKind, Rows: instanceListing.Rows, Get: instanceListing.Get, ID: instanceListing.ID,
+	Action: "DescribeInstanceTopology", Kind: resource.Instances.Kind, Rows: instanceListing.Rows, Get: instanceListing.Get, ID: instanceListing.ID,
 	Filters: wire.FilterTable[*instanceRow]{Fields: map[string]instanceField{
 		"availability-zone": func(i *instanceRow) []string { return resource.StringValue(i.Zone) },
 		"instance-type":     func(i *instanceRow) []string { return resource.StringValue(i.Type) },
@@ -32,7 +32,7 @@ var topologyListing = &resource.Listing[*instanceRow]{
 func describeTopology(c *action.Call, in *gen.DescribeInstanceTopologyRequest) (*gen.DescribeInstanceTopologyResult, error) {
 	var groups []string
 	for _, name := range in.GroupNames {
-		g := store.PlacementGroups.First(c, "name", store.Key(c.Account, c.Region, name))
+		g := store.PlacementGroupsByName.First(c, store.Key(c.Account, c.Region, name))
 		if g == nil {
 			return nil, noGroup(name)
 		}

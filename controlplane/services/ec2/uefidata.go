@@ -7,13 +7,15 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
+	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/guest/uefivars"
 )
 
 func (a *API) registerUefiData(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "GetInstanceUefiData", Hosts: true, Resource: "instance"}, a.getInstanceUefiData)
+	wire.Handle(r, wire.Spec{Name: "GetInstanceUefiData", Resource: "instance", Hosts: true}, a.getInstanceUefiData)
 }
 
 // uefiData reads what the variables of an image's guests are to begin as.
@@ -27,8 +29,8 @@ func uefiData(c *action.Call, encoded *string, bootMode string) ([]byte, error) 
 	switch {
 	case bootMode == bootBIOS:
 		return nil, apierr.New("InvalidParameterCombination", "UefiData can be used only with the boot mode uefi or uefi-preferred")
-	case !c.Knows(3):
-		return nil, apierr.WithStatus(503, "Unavailable", "UefiData is not available until all servers of this cloud are upgraded.")
+	case !c.Knows(schema.ImageTasks):
+		return nil, store.ErrUpgrading
 	}
 	data, err := base64.StdEncoding.DecodeString(*encoded)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 const defaultVolumeType = "gp3"
 
 func (a *API) registerVolumes(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeVolumes", Resource: "volume"}, a.describeVolumes)
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumes"}, a.describeVolumes)
 	a.registerVolumeChanges(r)
 	a.registerVolumeAttachments(r)
 	a.revealMissingVolumes(r)

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -19,14 +20,13 @@ import (
 const maxAttachments = 28
 
 func (a *API) registerVolumeAttachments(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "volume", Mutates: true} }
-	wire.Handle(r, spec("AttachVolume"), a.attachVolume)
+	wire.Handle(r, wire.Spec{Name: "AttachVolume", Resource: "volume instance", Mutates: true}, a.attachVolume)
 	wire.Check(r, "AttachVolume", func(in *gen.AttachVolumeRequest) error { return checkDevice(ptr.Val(in.Device)) })
-	wire.HandlePrepared(r, spec("DetachVolume"), a.fetchTPM, a.detachVolume)
+	wire.HandlePrepared(r, wire.Spec{Name: "DetachVolume", Resource: "volume instance", Mutates: true}, a.fetchTPM, a.detachVolume)
 }
 
 func (a *API) attachVolume(c *action.Call, in *gen.AttachVolumeRequest) (*gen.VolumeAttachment, error) {
-	if !c.Knows(2) {
+	if !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
 	}
 	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -19,12 +20,9 @@ import (
 const oldVolumeType = "gp2"
 
 func (a *API) registerVolumeChanges(r *wire.Registry[*action.Call]) {
-	spec := func(name, partial string) wire.Spec {
-		return wire.Spec{Name: name, Resource: "volume", Mutates: true, Partial: partial}
-	}
-	wire.Handle(r, spec("CreateVolume", "no Multi-Attach"), a.createVolume)
+	wire.Handle(r, wire.Spec{Name: "CreateVolume", Resource: "+volume snapshot", Mutates: true, Partial: "no Multi-Attach"}, a.createVolume)
 	wire.Check(r, "CreateVolume", checkCreateVolume)
-	wire.Handle(r, spec("DeleteVolume", ""), a.deleteVolume)
+	wire.Handle(r, wire.Spec{Name: "DeleteVolume", Resource: "volume", Mutates: true}, a.deleteVolume)
 }
 
 // checkCreateVolume looks at all that a request says by itself.
@@ -34,7 +32,7 @@ func checkCreateVolume(in *gen.CreateVolumeRequest) error {
 	case in.Size == nil && in.SnapshotId == nil:
 		return apierr.New("MissingParameter", "The request must contain the parameter size/snapshot")
 	case in.SnapshotId != nil && !ids.Valid(ids.Snapshot, *in.SnapshotId):
-		return resource.SnapshotKind.Check(*in.SnapshotId)
+		return resource.Snapshots.Kind.Check(*in.SnapshotId)
 	case ptr.Val(in.MultiAttachEnabled) && kind != "io1" && kind != "io2":
 		return apierr.New("InvalidParameterCombination", "The parameter multiAttachEnabled is not supported for %s volumes.", kind)
 	case ptr.Val(in.MultiAttachEnabled):
@@ -71,7 +69,7 @@ type content struct {
 
 // snapshotContent returns what a snapshot that the caller may use has.
 func snapshotContent(c *action.Call, id string) (content, error) {
-	if err := resource.SnapshotKind.Check(id); err != nil {
+	if err := resource.Snapshots.Kind.Check(id); err != nil {
 		return content{}, err
 	}
 	for i := range imagesOf(c) {
@@ -82,7 +80,7 @@ func snapshotContent(c *action.Call, id string) (content, error) {
 	s := store.Snapshots.Get(c, id)
 	switch {
 	case s == nil || !usable(c, s, c.Region):
-		return content{}, resource.SnapshotKind.NotFound(id)
+		return content{}, resource.Snapshots.Kind.NotFound(id)
 	case s.Tier.Away(c.Now()):
 		return content{}, apierr.New("IncorrectState", "The snapshot '%s' is in the archive tier: restore it with RestoreSnapshotTier first.", id)
 	case s.State != model.SnapshotCompleted:
@@ -95,7 +93,7 @@ func (a *API) createVolume(c *action.Call, in *gen.CreateVolumeRequest) (*gen.Vo
 	if err := checkCreateVolume(in); err != nil {
 		return nil, err
 	}
-	if !c.Knows(2) { // servers of before would take it for a root without an image
+	if !c.Knows(schema.Volumes) { // servers of before would take it for a root without an image
 		return nil, store.ErrUpgrading
 	}
 	var from content

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -18,7 +19,7 @@ import (
 func (a *API) registerVolumeModifications(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "ModifyVolume", Resource: "volume", Mutates: true, Partial: "no Multi-Attach"}, a.modifyVolume)
 	wire.Check(r, "ModifyVolume", checkModifyVolume)
-	wire.Handle(r, wire.Spec{Name: "DescribeVolumesModifications", Resource: "volume"}, a.describeVolumesModifications)
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumesModifications"}, a.describeVolumesModifications)
 }
 
 func checkModifyVolume(in *gen.ModifyVolumeRequest) error {
@@ -32,7 +33,7 @@ func checkModifyVolume(in *gen.ModifyVolumeRequest) error {
 }
 
 func (a *API) modifyVolume(c *action.Call, in *gen.ModifyVolumeRequest) (*gen.ModifyVolumeResult, error) {
-	if !c.Knows(2) {
+	if !c.Knows(schema.Volumes) {
 		return nil, store.ErrUpgrading
 	}
 	v, err := resource.Volumes.Require(c, ptr.Val(in.VolumeId))

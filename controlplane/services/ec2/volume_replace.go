@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -19,9 +20,9 @@ import (
 )
 
 func (a *API) registerRootTasks(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateReplaceRootVolumeTask", Resource: "replace-root-volume-task", Mutates: true}, a.createReplaceRootVolumeTask)
+	wire.Handle(r, wire.Spec{Name: "CreateReplaceRootVolumeTask", Resource: "+replace-root-volume-task +volume instance snapshot image", Mutates: true}, a.createReplaceRootVolumeTask)
 	wire.Check(r, "CreateReplaceRootVolumeTask", checkReplaceRoot)
-	wire.Handle(r, wire.Spec{Name: "DescribeReplaceRootVolumeTasks", Resource: "replace-root-volume-task"}, a.describeReplaceRootVolumeTasks)
+	wire.Handle(r, wire.Spec{Name: "DescribeReplaceRootVolumeTasks"}, a.describeReplaceRootVolumeTasks)
 }
 
 var rootTaskListing = resource.RootTasks.Listing("DescribeReplaceRootVolumeTasks", wire.PageLimits{Min: 1, Max: 50},
@@ -44,7 +45,7 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 	if err != nil {
 		return nil, err
 	}
-	if !c.Knows(3) {
+	if !c.Knows(schema.RootReplacement) {
 		return nil, store.ErrUpgrading
 	}
 	old := store.Volumes.Get(c, i.RootVolume)
@@ -82,7 +83,7 @@ func (a *API) createReplaceRootVolumeTask(c *action.Call, in *gen.CreateReplaceR
 func newRoot(c *action.Call, i *model.Instance, old *model.Volume, t *model.RootTask) (content, error) {
 	roots := append([]string{old.ID}, copies.Ancestors(c, old)...)
 	t.LaunchDigest, t.LaunchSnapshot = old.ImageDigest, old.SnapshotID
-	for before := range store.RootTasks.By(c, "instance", i.ID) {
+	for before := range store.RootTasksByInstance.All(c, i.ID) {
 		roots = append(roots, before.Old, before.New)
 		t.LaunchDigest, t.LaunchSnapshot = before.LaunchDigest, before.LaunchSnapshot
 	}

@@ -7,13 +7,14 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 func (a *API) registerVolumeStatus(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeVolumeStatus", Resource: "volume"}, a.describeVolumeStatus)
+	wire.Handle(r, wire.Spec{Name: "DescribeVolumeStatus"}, a.describeVolumeStatus)
 	wire.Handle(r, wire.Spec{Name: "DescribeVolumeAttribute", Resource: "volume"}, a.describeVolumeAttribute)
 	wire.Handle(r, wire.Spec{Name: "ModifyVolumeAttribute", Resource: "volume", Mutates: true}, a.modifyVolumeAttribute)
 	wire.Handle(r, wire.Spec{Name: "EnableVolumeIO", Resource: "volume", Mutates: true}, a.enableVolumeIO)
@@ -124,7 +125,7 @@ func (a *API) modifyVolumeAttribute(c *action.Call, in *gen.ModifyVolumeAttribut
 		return nil, err
 	case in.AutoEnableIO == nil || in.AutoEnableIO.Value == nil:
 		return nil, apierr.New("InvalidParameterCombination", "No attributes specified.")
-	case !c.Knows(2):
+	case !c.Knows(schema.Volumes):
 		return nil, store.ErrUpgrading
 	}
 	next := *v

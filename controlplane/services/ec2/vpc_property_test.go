@@ -25,8 +25,8 @@ var smallQuotas = map[string]int{
 }
 
 // rowIDs are the ids of a table's rows that are the account's.
-func rowIDs[R any](c *cloud, t *store.Table[*R], id func(*R) string) (out []string) {
-	for row := range t.By(c.db.Stale(), "account", me) {
+func rowIDs[R any](c *cloud, byAccount *store.Index[*R], id func(*R) string) (out []string) {
+	for row := range byAccount.All(c.db.Stale(), me) {
 		out = append(out, id(row))
 	}
 	return out
@@ -39,35 +39,35 @@ func someCall(t *rapid.T, c *cloud) (string, []string) {
 		return rapid.SampledFrom([]string{"10.0.0.0/16", "10.1.0.0/16", "10.2.0.0/16", "10.0.0.0/24", "10.0.1.0/24", "10.1.1.0/28", "172.31.9.0/24", "0.0.0.0/0"}).Draw(t, "block")
 	}
 	vpc := func() string {
-		return pick(rowIDs(c, store.VPCs, func(r *model.VPC) string { return r.ID }))
+		return pick(rowIDs(c, store.VPCsByAccount, func(r *model.VPC) string { return r.ID }))
 	}
 	subnet := func() string {
-		return pick(rowIDs(c, store.Subnets, func(r *model.Subnet) string { return r.ID }))
+		return pick(rowIDs(c, store.SubnetsByAccount, func(r *model.Subnet) string { return r.ID }))
 	}
 	table := func() string {
-		return pick(rowIDs(c, store.RouteTables, func(r *model.RouteTable) string { return r.ID }))
+		return pick(rowIDs(c, store.RouteTablesByAccount, func(r *model.RouteTable) string { return r.ID }))
 	}
 	gateway := func() string {
-		return pick(rowIDs(c, store.InternetGateways, func(r *model.InternetGateway) string { return r.ID }))
+		return pick(rowIDs(c, store.InternetGatewaysByAccount, func(r *model.InternetGateway) string { return r.ID }))
 	}
 	nat := func() string {
-		return pick(rowIDs(c, store.NATGateways, func(r *model.NATGateway) string { return r.ID }))
+		return pick(rowIDs(c, store.NATGatewaysByAccount, func(r *model.NetworkNode) string { return r.ID }))
 	}
 	address := func() string {
-		return pick(rowIDs(c, store.ElasticIPs, func(r *model.ElasticIP) string { return r.ID }))
+		return pick(rowIDs(c, store.ElasticIPsByAccount, func(r *model.ElasticIP) string { return r.ID }))
 	}
 	eni := func() string {
-		return pick(rowIDs(c, store.Interfaces, func(r *model.Interface) string { return r.ID }))
+		return pick(rowIDs(c, store.InterfacesByAccount, func(r *model.Interface) string { return r.ID }))
 	}
 	instance := func() string {
-		return pick(rowIDs(c, store.Instances, func(r *model.Instance) string { return r.ID }))
+		return pick(rowIDs(c, store.InstancesByAccount, func(r *model.Instance) string { return r.ID }))
 	}
 	peering := func() string {
-		return pick(rowIDs(c, store.Peerings, func(r *model.Peering) string { return r.ID }))
+		return pick(rowIDs(c, store.PeeringsByAccount, func(r *model.Peering) string { return r.ID }))
 	}
 	association := func() string {
 		var all []string
-		for t := range store.RouteTables.By(c.db.Stale(), "account", me) {
+		for t := range store.RouteTablesByAccount.All(c.db.Stale(), me) {
 			if t.Main {
 				all = append(all, t.MainID)
 			}
@@ -79,7 +79,7 @@ func someCall(t *rapid.T, c *cloud) (string, []string) {
 		return pick(all)
 	}
 	bound := func() string {
-		return pick(rowIDs(c, store.ElasticIPs, func(r *model.ElasticIP) string { return r.Association }))
+		return pick(rowIDs(c, store.ElasticIPsByAccount, func(r *model.ElasticIP) string { return r.Association }))
 	}
 	added := func() string {
 		var all []string
@@ -205,21 +205,21 @@ func checkNetwork(t *rapid.T, v store.View) {
 			t.Fatalf("%d of %s, the limit is %d", n, name, smallQuotas[name])
 		}
 	}
-	at("vpcs-per-region", many(store.VPCs.By(v, "account", me), nil))
-	at("internet-gateways-per-region", many(store.InternetGateways.By(v, "account", me), nil))
-	at("elastic-ips-per-region", many(store.ElasticIPs.By(v, "account", me), nil))
-	at("pending-peerings-per-region", many(store.Peerings.By(v, "account", me), func(p *model.Peering) bool { return p.State == model.PeeringPending }))
+	at("vpcs-per-region", many(store.VPCsByAccount.All(v, me), nil))
+	at("internet-gateways-per-region", many(store.InternetGatewaysByAccount.All(v, me), nil))
+	at("elastic-ips-per-region", many(store.ElasticIPsByAccount.All(v, me), nil))
+	at("pending-peerings-per-region", many(store.PeeringsByAccount.All(v, me), func(p *model.Peering) bool { return p.State == model.PeeringPending }))
 	for _, zone := range []string{zoneA, zoneB} {
-		at("nat-gateways-per-zone", many(store.NATGateways.By(v, "account", me), func(n *model.NATGateway) bool {
+		at("nat-gateways-per-zone", many(store.NATGatewaysByAccount.All(v, me), func(n *model.NetworkNode) bool {
 			return n.Deleted.IsZero() && store.Subnets.Get(v, n.Subnet).Zone == zone
 		}))
 	}
-	for vpc := range store.VPCs.By(v, "account", me) {
+	for vpc := range store.VPCsByAccount.All(v, me) {
 		at("cidr-blocks-per-vpc", len(vpc.CIDRs()))
-		at("subnets-per-vpc", many(store.Subnets.By(v, "vpc", vpc.ID), nil))
-		at("route-tables-per-vpc", many(store.RouteTables.By(v, "vpc", vpc.ID), nil))
-		at("peerings-per-vpc", many(store.Peerings.By(v, "vpc", vpc.ID), func(p *model.Peering) bool { return p.State == model.PeeringActive }))
-		if n := many(store.InternetGateways.By(v, "vpc", vpc.ID), nil); n > 1 {
+		at("subnets-per-vpc", many(store.SubnetsByVPC.All(v, vpc.ID), nil))
+		at("route-tables-per-vpc", many(store.RouteTablesByVPC.All(v, vpc.ID), nil))
+		at("peerings-per-vpc", many(store.PeeringsByVPC.All(v, vpc.ID), func(p *model.Peering) bool { return p.State == model.PeeringActive }))
+		if n := many(store.InternetGatewaysByVPC.All(v, vpc.ID), nil); n > 1 {
 			t.Fatalf("%s has %d internet gateways", vpc.ID, n)
 		}
 	}
@@ -346,7 +346,7 @@ func checkTables(t *rapid.T, v store.View) {
 		if vpc == nil || acls[s.ID] != 1 || s.VNI == 0 || !slices.ContainsFunc(vpc.CIDRs(), func(p netip.Prefix) bool { return p.Contains(s.CIDR.Addr()) }) {
 			t.Fatalf("subnet %+v of %+v, with %d network ACLs", s, vpc, acls[s.ID])
 		}
-		for x := range store.Subnets.By(v, "vpc", s.VPC) {
+		for x := range store.SubnetsByVPC.All(v, s.VPC) {
 			if x.ID != s.ID && x.CIDR.Overlaps(s.CIDR) {
 				t.Fatalf("%s and %s overlap", x.ID, s.ID)
 			}

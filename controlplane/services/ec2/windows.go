@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -35,9 +36,9 @@ func checkWindows(knows bool, arch string) error {
 // importPlatform returns the Platform of an import task. Empty leaves it to the descriptor of an OVA.
 func importPlatform(c *action.Call, in *gen.ImportImageRequest, arch string) (string, error) {
 	if ptr.Val(in.Platform) == "Windows" {
-		return *in.Platform, checkWindows(c.Knows(10), arch)
+		return *in.Platform, checkWindows(c.Knows(schema.Windows), arch)
 	}
-	if !c.Knows(10) {
+	if !c.Knows(schema.Windows) {
 		return "Linux", nil
 	}
 	return ptr.Val(in.Platform), nil
@@ -67,7 +68,7 @@ type DataDisk struct {
 // image is pending until they have finished.
 func addMachine(tx *store.Tx, i *model.Image, in LocalImage) error {
 	if in.Platform == model.PlatformWindows {
-		if err := checkWindows(tx.Knows(10), i.Arch); err != nil {
+		if err := checkWindows(tx.Knows(schema.Windows), i.Arch); err != nil {
 			return err
 		}
 		i.MakeWindows()
@@ -75,7 +76,7 @@ func addMachine(tx *store.Tx, i *model.Image, in LocalImage) error {
 	if in.Compatible {
 		i.Hardware = model.HardwareCompatible
 	}
-	if len(in.Data) > 0 && !tx.Knows(10) { // older servers would delete the files
+	if len(in.Data) > 0 && !tx.Knows(schema.Windows) { // older servers would delete the files
 		return store.ErrUpgrading
 	}
 	for n, d := range in.Data {

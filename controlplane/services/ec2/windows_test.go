@@ -238,7 +238,7 @@ func TestAllDisksOfAnOVACountTowardTheQuota(t *testing.T) {
 				return errors.Join(lifecycle.CheckImportQuota(tx, root.Host, r, ec2.SnapshotQuota(nil)), lifecycle.ReportSnapshot(tx, root.Host, r))
 			})
 		}
-		task, used := c.task(id), store.Snapshots.Count(c.db.Stale(), "owner", store.Key(root.Account, root.Region))
+		task, used := c.task(id), store.SnapshotsByOwner.Count(c.db.Stale(), store.Key(root.Account, root.Region))
 		if task.State != want || want == model.TaskActive && used != 3 ||
 			want == model.TaskFailed && (used != 0 || !strings.Contains(task.Message, "quota of 2 snapshots")) {
 			t.Errorf("with a quota of %d, the account has %d snapshots and the task %+v", limit, used, task)
@@ -268,11 +268,7 @@ func TestWindowsAndOVAsWaitForTheUpgrade(t *testing.T) {
 	c := newCloud(t)
 	c.imports()
 	image, host := store.Images.Get(c.db.Stale(), c.image), store.Hosts.Get(c.db.Stale(), "host-a1")
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: 9, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(9)
 	c.update(func(tx *store.Tx) error {
 		for _, in := range []ec2.LocalImage{{Platform: model.PlatformWindows}, {Data: []ec2.DataDisk{{Digest: "01", VirtualBytes: 1}}}} {
 			in.Owner, in.Name, in.Digest = image.Owned, "imported", "02"

@@ -42,7 +42,7 @@ func TestConditionKeysHaveTheDefaults(t *testing.T) {
 	user.Denied(newBalancer, `"SubnetMappings":[{"SubnetId":"$subnet"}]`)
 	user.Denied(`SetSubnets {"LoadBalancerArn":"$alb","Subnets":["$subnet"]}`)
 
-	c.Vars["default"] = store.SecurityGroups.First(c.DB.Stale(), "name", store.Key(c.Vars["vpc"], "default")).ID
+	c.Vars["default"] = store.SecurityGroupsByName.First(c.DB.Stale(), store.Key(c.Vars["vpc"], "default")).ID
 	user = without("SecurityGroup", "$default")
 	user.Denied(newBalancer, `"Subnets":["$subnet"]`)
 	user.Denied(`SetSecurityGroups {"LoadBalancerArn":"$alb","SecurityGroups":["$sg","$default"]}`)

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -18,7 +19,7 @@ const attrClientAddress = "preserve_client_ip.enabled"
 // The default is off until the region's hosts are upgraded.
 func defaultClientAddress(c *action.Call, g *model.TargetGroup) string {
 	udp := g.Protocol == "UDP" || g.Protocol == "TCP_UDP"
-	if !c.Knows(11) || isHTTP(g.Protocol) || g.IPv6 || g.Type != model.TargetInstance && !udp {
+	if !c.Knows(schema.ClientAddresses) || isHTTP(g.Protocol) || g.IPv6 || g.Type != model.TargetInstance && !udp {
 		return ""
 	}
 	for h := range store.Hosts.List(c) {
@@ -50,7 +51,7 @@ func takeClientAddress(c *action.Call, g *model.TargetGroup, all map[string]stri
 		return nil
 	case g.IPv6:
 		return invalid("The attribute '%s' is not supported for target groups with the IP address type 'ipv6'", attrClientAddress)
-	case !c.Knows(11):
+	case !c.Knows(schema.ClientAddresses):
 		return store.ErrUpgrading
 	}
 	for _, n := range lifecycle.Nodes(c, balancing.BalancerOf(c, g.ID)) {

@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -87,7 +88,7 @@ func takeAddressType(c *action.Call, b *model.LoadBalancer, wanted *string) erro
 // enableIPv6 makes a load balancer dual-stack. An internal one then refuses clients from the internet, as on AWS: unlike
 // its IPv4 addresses, its IPv6 addresses can be reached from there.
 func enableIPv6(c *action.Call, b *model.LoadBalancer) error {
-	if !c.Knows(11) {
+	if !c.Knows(schema.IPv6) {
 		return store.ErrUpgrading
 	}
 	b.DualStack = true
@@ -100,7 +101,7 @@ func enableIPv6(c *action.Call, b *model.LoadBalancer) error {
 	if b.ID == "" {
 		return nil // it is new
 	}
-	for l := range store.Listeners.By(c, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(c, b.ID) {
 		if err := checkDualStackProtocol(b, l.Protocol); err != nil {
 			return err
 		}
@@ -153,7 +154,7 @@ func putInterface(tx *store.Tx, b *model.LoadBalancer, at model.BalancerSubnet, 
 // checkIPv6Group checks a new target group of the address type ipv6.
 func checkIPv6Group(c *action.Call, g *model.TargetGroup) error {
 	switch {
-	case !c.Knows(11):
+	case !c.Knows(schema.IPv6):
 		return store.ErrUpgrading
 	case strings.HasSuffix(g.Protocol, "UDP"):
 		return invalid("Protocol '%s' is not supported with the IP address type 'ipv6'", g.Protocol)
@@ -170,7 +171,7 @@ func checkIPv6Target(c *action.Call, g *model.TargetGroup, t *elb.TargetDescript
 		return invalid("The IP address '%s' is not a valid IPv6 address", apierr.Clip(*t.Id))
 	}
 	vpcs := []string{g.VPC}
-	for p := range store.Peerings.By(c, "vpc", g.VPC) {
+	for p := range store.PeeringsByVPC.All(c, g.VPC) {
 		if p.State == model.PeeringActive {
 			vpcs = append(vpcs, p.Other(g.VPC).VPC)
 		}

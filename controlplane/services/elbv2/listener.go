@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -66,7 +67,7 @@ func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateLis
 	if err := shape(c, b, l, settings); err != nil {
 		return nil, err
 	}
-	if n := store.Listeners.Count(c, "balancer", b.ID); n >= maxListeners {
+	if n := store.ListenersByBalancer.Count(c, b.ID); n >= maxListeners {
 		return nil, apierr.New("TooManyListeners", "The load balancer already has %d listeners, the maximum allowed", n)
 	}
 	return &elb.CreateListenerOutput{Listeners: []*elb.Listener{toListener(l)}}, store.Listeners.Put(c.Tx, l)
@@ -74,7 +75,7 @@ func createListener(c *action.Call, in *elb.CreateListenerInput) (*elb.CreateLis
 
 // identicalListener returns the listener that already has the requested settings, or nil. As in AWS, CreateListener is idempotent.
 func identicalListener(c *action.Call, b *model.LoadBalancer, in *elb.ModifyListenerInput) *model.Listener {
-	for was := range store.Listeners.By(c, "balancer", b.ID) {
+	for was := range store.ListenersByBalancer.All(c, b.ID) {
 		if int64(was.Port) != ptr.Val(in.Port) {
 			continue
 		}
@@ -106,7 +107,7 @@ func shape(c *action.Call, b *model.LoadBalancer, l *model.Listener, in *elb.Mod
 	if err := cmp.Or(checkDualStackProtocol(b, l.Protocol), shapeTLS(c, l, in), shapeMutual(c, l, in.MutualAuthentication)); err != nil {
 		return err
 	}
-	for o := range store.Listeners.By(c, "balancer", b.ID) {
+	for o := range store.ListenersByBalancer.All(c, b.ID) {
 		if o.ID != l.ID && o.Port == l.Port && overlap(o.Protocol, l.Protocol) {
 			return apierr.New("DuplicateListener", "A listener already exists on this port for this load balancer '%s'", b.ID)
 		}
@@ -183,7 +184,7 @@ func describeListeners(c *action.Call, in *elb.DescribeListenersInput) (*elb.Des
 		return nil, err
 	}
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
-		Name: "DescribeListeners/" + b.ID, Rows: store.Listeners.By(c, "balancer", b.ID), Key: func(l *model.Listener) string { return l.ID },
+		Name: "DescribeListeners/" + b.ID, Rows: store.ListenersByBalancer.All(c, b.ID), Key: func(l *model.Listener) string { return l.ID },
 	})
 	return &elb.DescribeListenersOutput{Listeners: kit.Map(found, toListener), NextMarker: next}, err
 }
@@ -223,7 +224,7 @@ func deleteListener(c *action.Call, in *elb.DeleteListenerInput) (*elb.DeleteLis
 }
 
 func removeListener(tx *store.Tx, l *model.Listener) error {
-	for r := range store.ListenerRules.By(tx, "listener", l.ID) {
+	for r := range store.ListenerRulesByListener.All(tx, l.ID) {
 		if err := store.ListenerRules.Delete(tx, r.ID); err != nil {
 			return err
 		}
@@ -258,7 +259,7 @@ func modifyListenerAttributes(c *action.Call, in *elb.ModifyListenerAttributesRe
 	if err := checkRenames(l.Settings); err != nil {
 		return nil, err
 	}
-	if len(l.Attributes) > 0 && !c.Knows(5) {
+	if len(l.Attributes) > 0 && !c.Knows(schema.BalancerNodes) {
 		return nil, store.ErrUpgrading
 	}
 	return &elb.ModifyListenerAttributesResult{Attributes: toListenerAttributes(l)}, store.Listeners.Put(c.Tx, l)

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -44,14 +45,14 @@ func findBalancer(c *action.Call, id string) (*model.LoadBalancer, error) {
 }
 
 func balancerNamed(c *action.Call, name string) (*model.LoadBalancer, error) {
-	if b := store.LoadBalancers.First(c, "name", store.Key(c.Account, c.Region, name)); b != nil {
+	if b := store.LoadBalancersByName.First(c, store.Key(c.Account, c.Region, name)); b != nil {
 		return b, nil
 	}
 	return nil, apierr.New("LoadBalancerNotFound", "Load balancers '[%s]' not found", apierr.Clip(name))
 }
 
 func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancerInput) (*elb.CreateLoadBalancerOutput, error) {
-	if !c.Knows(4) {
+	if !c.Knows(schema.LoadBalancers) {
 		return nil, store.ErrUpgrading
 	}
 	b := &model.LoadBalancer{Owned: c.Owner(), Name: *in.Name, Type: cmp.Or(ptr.Val(in.Type), model.BalancerApplication), Internal: ptr.Val(in.Scheme) == "internal", Created: c.Now()}
@@ -85,7 +86,7 @@ func (nodes Nodes) createLoadBalancer(c *action.Call, in *elb.CreateLoadBalancer
 		}
 		return &elb.CreateLoadBalancerOutput{LoadBalancers: []*elb.LoadBalancer{toBalancer(c, was)}}, nil
 	}
-	if n := store.LoadBalancers.Count(c, "name", store.Key(c.Account, c.Region, "")); n >= maxBalancers {
+	if n := store.LoadBalancersByName.Count(c, store.Key(c.Account, c.Region, "")); n >= maxBalancers {
 		return nil, apierr.New("TooManyLoadBalancers", "The account already has %d load balancers, the maximum allowed", n)
 	}
 	b.ID = balancerPrefix(c, b.Type, b.Name) + digits()
@@ -139,7 +140,7 @@ func (nodes Nodes) subnetsOf(c *action.Call, b *model.LoadBalancer, plain []stri
 		return nil, invalid("At least one subnet must be specified")
 	case len(out) < 2 && b.Type == model.BalancerApplication && !nodes.oneZone(c.Region):
 		return nil, invalid("At least two subnets in two different Availability Zones must be specified")
-	case !b.Internal && !store.InternetGateways.Has(c, "vpc", vpc):
+	case !b.Internal && !store.InternetGatewaysByVPC.Has(c, vpc):
 		return nil, apierr.New("InvalidSubnet", "VPC %s has no internet gateway", vpc)
 	}
 	slices.SortFunc(out, func(x, y model.BalancerSubnet) int { return cmp.Compare(x.Zone, y.Zone) })
@@ -177,7 +178,7 @@ func checkMapping(c *action.Call, b *model.LoadBalancer, s *model.Subnet, m *elb
 // groupsOrDefault returns the VPC's default security group if a request for an application load balancer names none.
 func groupsOrDefault(c *action.Call, b *model.LoadBalancer, wanted []string) []string {
 	if len(wanted) == 0 && b.Type == model.BalancerApplication {
-		if g := store.SecurityGroups.First(c, "name", store.Key(b.VPC, "default")); g != nil {
+		if g := store.SecurityGroupsByName.First(c, store.Key(b.VPC, "default")); g != nil {
 			return []string{g.ID}
 		}
 	}
@@ -212,7 +213,7 @@ func describeLoadBalancers(c *action.Call, in *elb.DescribeLoadBalancersInput) (
 		return &elb.DescribeLoadBalancersOutput{LoadBalancers: kit.Map(append(byARN, byName...), show)}, cmp.Or(errARN, errName)
 	}
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.LoadBalancer]{
-		Name: "DescribeLoadBalancers", Rows: store.LoadBalancers.By(c, "account", c.Account),
+		Name: "DescribeLoadBalancers", Rows: store.LoadBalancersByAccount.All(c, c.Account),
 		Key: func(b *model.LoadBalancer) string { return b.ID }, Match: func(b *model.LoadBalancer) bool { return b.Region == c.Region },
 	})
 	return &elb.DescribeLoadBalancersOutput{LoadBalancers: kit.Map(found, show), NextMarker: next}, err
@@ -262,10 +263,10 @@ func deleteLoadBalancer(c *action.Call, in *elb.DeleteLoadBalancerInput) (*elb.D
 		return nil, err
 	case b.Attributes[attrProtection] == "true":
 		return nil, apierr.New("OperationNotPermitted", "Load balancer '%s' cannot be deleted because deletion protection is enabled", b.ID)
-	case store.VPCEndpointServices.Has(c, "balancer", b.ID):
+	case store.VPCEndpointServicesByBalancer.Has(c, b.ID):
 		return nil, apierr.New("ResourceInUse", "Load balancer '%s' cannot be deleted because it belongs to a VPC endpoint service", b.ID)
 	}
-	for l := range store.Listeners.By(c, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(c, b.ID) {
 		if err := removeListener(c.Tx, l); err != nil {
 			return nil, err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -30,7 +31,7 @@ func (nodes Nodes) oneZone(region string) bool {
 
 // put writes a load balancer, and makes its nodes match.
 func (nodes Nodes) put(tx *store.Tx, b *model.LoadBalancer) error {
-	if err := store.LoadBalancers.Put(tx, b); err != nil || !tx.Knows(5) {
+	if err := store.LoadBalancers.Put(tx, b); err != nil || !tx.Knows(schema.BalancerNodes) {
 		return err
 	}
 	missing := slices.Clone(b.Subnets)
@@ -80,7 +81,7 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 	} else if err != nil {
 		return err
 	}
-	n := &model.NATGateway{ID: ids.New(ids.BalancerNode), Owned: b.Owned, Balancer: b.ID, VPC: b.VPC, Subnet: s.Subnet, Interface: eni.ID, PrivateIP: eni.PrivateIP, State: model.NATPending, Created: tx.Now()}
+	n := &model.NetworkNode{ID: ids.New(ids.BalancerNode), Owned: b.Owned, Balancer: b.ID, VPC: b.VPC, Subnet: s.Subnet, Interface: eni.ID, PrivateIP: eni.PrivateIP, State: model.NATPending, Created: tx.Now()}
 	return errors.Join(store.BalancerNodes.Put(tx, n), lifecycle.ReconcileNAT(tx, n.ID))
 }
 
@@ -88,7 +89,7 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 func (Nodes) Keys(v store.View) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for b := range store.LoadBalancers.List(v) {
-			if v.Knows(5) && !store.BalancerNodes.Has(v, "balancer", b.ID) && !yield(b.ID) {
+			if v.Knows(schema.BalancerNodes) && !store.BalancerNodesByBalancer.Has(v, b.ID) && !yield(b.ID) {
 				return
 			}
 		}

@@ -125,7 +125,7 @@ func TestPrivateLink(t *testing.T) {
 	)
 	c := setup(t)
 	v, consumer := c.Vars, c.Root(servicetest.Operator, servicetest.Region)
-	subnet := store.Subnets.First(c.DB.Stale(), "account", servicetest.Operator)
+	subnet := store.SubnetsByAccount.First(c.DB.Stale(), servicetest.Operator)
 	v["theirVPC"], v["theirSubnet"] = subnet.VPC, subnet.ID
 	setFeatures(c, true, model.FeatureBalancer)
 	c.Refused("Unsupported: upgrade", create, "$nlb", "")

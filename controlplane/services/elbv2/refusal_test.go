@@ -29,7 +29,7 @@ const (
 func setup(t *testing.T) *servicetest.Caller {
 	c := servicetest.NewCaller(t, "elasticloadbalancing")
 	v := c.Vars
-	subnet := store.Subnets.First(c.DB.Stale(), "account", servicetest.Account)
+	subnet := store.SubnetsByAccount.First(c.DB.Stale(), servicetest.Account)
 	v["subnet"], v["vpc"] = subnet.ID, subnet.VPC
 	v["sg"] = c.Do(`ec2:CreateSecurityGroup {"GroupName":"web","GroupDescription":"web","VpcId":"$vpc"}`).Get("GroupId")
 	const balancer = `CreateLoadBalancer {"Name":%q,"Type":%q,"Subnets":["$subnet"],"SecurityGroups":["$sg"]}`
@@ -54,8 +54,8 @@ func TestLoadBalancerRefusals(t *testing.T) {
 	for _, name := range []string{"-a", "a-", "a_b", "a/b", "internal-a", strings.Repeat("x", 33)} {
 		c.Refused("ValidationError: name", `CreateLoadBalancer {"Name":%q,"Subnets":["$subnet"]}`, name)
 	}
-	c.Vars["foreign"] = store.Subnets.First(c.DB.Stale(), "account", servicetest.Operator).ID
-	c.Vars["foreignSG"] = store.SecurityGroups.First(c.DB.Stale(), "account", servicetest.Operator).ID
+	c.Vars["foreign"] = store.SubnetsByAccount.First(c.DB.Stale(), servicetest.Operator).ID
+	c.Vars["foreignSG"] = store.SecurityGroupsByAccount.First(c.DB.Stale(), servicetest.Operator).ID
 	c.Vars["foreignIP"] = c.Root(servicetest.Operator, servicetest.Region).Do(`ec2:AllocateAddress {}`).Get("AllocationId")
 	c.Vars["ip"] = c.Do(`ec2:AllocateAddress {}`).Get("AllocationId")
 	const mapped = `"Type":"network","SubnetMappings":[{"SubnetId":"$subnet",`

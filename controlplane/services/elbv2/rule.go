@@ -89,8 +89,8 @@ func createRule(c *action.Call, in *elb.CreateRuleInput) (*elb.CreateRuleOutput,
 		return nil, err
 	}
 	n := 0
-	for l := range store.Listeners.By(c, "balancer", b.ID) {
-		n += store.ListenerRules.Count(c, "listener", l.ID)
+	for l := range store.ListenersByBalancer.All(c, b.ID) {
+		n += store.ListenerRulesByListener.Count(c, l.ID)
 	}
 	if n >= maxRules {
 		return nil, apierr.New("TooManyRules", "The load balancer already has %d rules, the maximum allowed", n)
@@ -103,7 +103,7 @@ func checkPriority(c *action.Call, r *model.ListenerRule) error {
 	if r.Priority < 1 || r.Priority > maxPriority {
 		return invalid("The priority '%d' must be between 1 and %d", r.Priority, maxPriority)
 	}
-	for other := range store.ListenerRules.By(c, "listener", r.Listener) {
+	for other := range store.ListenerRulesByListener.All(c, r.Listener) {
 		if other.ID != r.ID && other.Priority == r.Priority {
 			return apierr.New("PriorityInUse", "Priority '%d' is currently in use", r.Priority)
 		}
@@ -262,7 +262,7 @@ func describeRules(c *action.Call, in *elb.DescribeRulesInput) (*elb.DescribeRul
 	if err != nil {
 		return nil, err
 	}
-	rules := slices.SortedFunc(store.ListenerRules.By(c, "listener", l.ID), func(x, y *model.ListenerRule) int { return cmp.Compare(x.Priority, y.Priority) })
+	rules := slices.SortedFunc(store.ListenerRulesByListener.All(c, l.ID), func(x, y *model.ListenerRule) int { return cmp.Compare(x.Priority, y.Priority) })
 	rules = append(rules, &model.ListenerRule{Priority: maxPriority + 1})
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.ListenerRule]{
 		Name: "DescribeRules/" + l.ID, Rows: slices.Values(rules),

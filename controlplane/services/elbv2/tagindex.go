@@ -11,15 +11,15 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for b := range store.LoadBalancers.By(c, "account", c.Account) {
+		for b := range store.LoadBalancersByAccount.All(c, c.Account) {
 			if b.Region == c.Region {
 				listBalancerTags(c, b, all)
 			}
 		}
-		for row := range store.TargetGroups.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+		for row := range store.TargetGroupsByName.Prefix(c, store.Key(c.Account, c.Region, "")) {
 			all[row.ID] = row.Tags
 		}
-		for row := range store.TrustStores.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+		for row := range store.TrustStoresByName.Prefix(c, store.Key(c.Account, c.Region, "")) {
 			all[row.ID] = row.Tags
 		}
 	},
@@ -37,9 +37,9 @@ func listBalancerTags(c *action.Call, b *model.LoadBalancer, all kit.Tagged) {
 		return
 	}
 	all[b.ID] = b.Tags
-	for l := range store.Listeners.By(c, "balancer", b.ID) {
+	for l := range store.ListenersByBalancer.All(c, b.ID) {
 		all[l.ID] = l.Tags
-		for row := range store.ListenerRules.By(c, "listener", l.ID) {
+		for row := range store.ListenerRulesByListener.All(c, l.ID) {
 			all[row.ID] = row.Tags
 		}
 	}

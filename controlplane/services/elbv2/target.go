@@ -41,7 +41,7 @@ func registerTheTargets(c *action.Call, in *elb.RegisterTargetsInput) (*elb.Regi
 			return nil, err
 		}
 	}
-	if n := store.Targets.Count(c, "group", g.ID); n > maxTargets {
+	if n := store.TargetsByGroup.Count(c, g.ID); n > maxTargets {
 		return nil, apierr.New("TooManyTargets", "The target group would have %d targets. The maximum is %d", n, maxTargets)
 	}
 	return nil, nil
@@ -125,14 +125,14 @@ func describeTargetHealth(c *action.Call, in *elb.DescribeTargetHealthInput) (*e
 		})
 	}
 	if len(in.Targets) == 0 {
-		for t := range store.Targets.By(c, "group", g.ID) {
+		for t := range store.TargetsByGroup.All(c, g.ID) {
 			add(t, balancing.Of(c, t))
 		}
 		return out, nil
 	}
 	for _, want := range in.Targets {
 		found := false
-		for t := range store.Targets.By(c, "target", targetID(want)) {
+		for t := range store.TargetsByTarget.All(c, targetID(want)) {
 			if t.Group == g.ID && (want.Port == nil || int(*want.Port) == t.Port) {
 				add(t, balancing.Of(c, t))
 				found = true

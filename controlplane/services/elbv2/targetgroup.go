@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -47,14 +48,14 @@ func findGroup(c *action.Call, id string) (*model.TargetGroup, error) {
 }
 
 func groupNamed(c *action.Call, name string) (*model.TargetGroup, error) {
-	if g := store.TargetGroups.First(c, "name", store.Key(c.Account, c.Region, name)); g != nil {
+	if g := store.TargetGroupsByName.First(c, store.Key(c.Account, c.Region, name)); g != nil {
 		return g, nil
 	}
 	return nil, notFound("TargetGroupNotFound", "One or more target groups")
 }
 
 func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.CreateTargetGroupOutput, error) {
-	if !c.Knows(4) {
+	if !c.Knows(schema.LoadBalancers) {
 		return nil, store.ErrUpgrading
 	}
 	g := &model.TargetGroup{Owned: c.Owner(), Name: *in.Name, Type: model.TargetInstance, Protocol: ptr.Val(in.Protocol), Version: ptr.Val(in.ProtocolVersion), Port: int(ptr.Val(in.Port)), VPC: ptr.Val(in.VpcId), Created: c.Now()}
@@ -79,7 +80,7 @@ func createTargetGroup(c *action.Call, in *elb.CreateTargetGroupInput) (*elb.Cre
 		}
 		return &elb.CreateTargetGroupOutput{TargetGroups: []*elb.TargetGroup{toGroup(c, was)}}, nil
 	}
-	if n := store.TargetGroups.Count(c, "name", store.Key(c.Account, c.Region, "")); n >= maxGroups {
+	if n := store.TargetGroupsByName.Count(c, store.Key(c.Account, c.Region, "")); n >= maxGroups {
 		return nil, apierr.New("TooManyTargetGroups", "The account already has %d target groups, the maximum allowed", n)
 	}
 	g.ClientAddress = defaultClientAddress(c, g)
@@ -228,7 +229,7 @@ func describeTargetGroups(c *action.Call, in *elb.DescribeTargetGroupsInput) (*e
 		}
 	}
 	found, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.TargetGroup]{
-		Name: "DescribeTargetGroups", Rows: store.TargetGroups.By(c, "account", c.Account), Key: func(g *model.TargetGroup) string { return g.ID },
+		Name: "DescribeTargetGroups", Rows: store.TargetGroupsByAccount.All(c, c.Account), Key: func(g *model.TargetGroup) string { return g.ID },
 		Match: func(g *model.TargetGroup) bool {
 			return g.Region == c.Region && (in.LoadBalancerArn == nil || balancing.BalancerOf(c, g.ID) == *in.LoadBalancerArn)
 		},
@@ -279,7 +280,7 @@ func deleteTargetGroup(c *action.Call, in *elb.DeleteTargetGroupInput) (*elb.Del
 	if balancing.BalancerOf(c, g.ID) != "" {
 		return nil, apierr.New("ResourceInUse", "Target group '%s' is currently in use by a listener or a rule", g.ID)
 	}
-	for t := range store.Targets.By(c, "group", g.ID) {
+	for t := range store.TargetsByGroup.All(c, g.ID) {
 		if err := store.Targets.Delete(c.Tx, t.ID); err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ruleregex"
@@ -89,7 +90,7 @@ func putRule(c *action.Call, r *model.ListenerRule) error {
 // requireUpgraded refuses a feature of schema 9 until all servers and the hosts of a load balancer's nodes have it. The ARN
 // is empty for a target group that no load balancer uses.
 func requireUpgraded(c *action.Call, balancer string) error {
-	if !c.Knows(9) {
+	if !c.Knows(schema.RuleTransforms) {
 		return store.ErrUpgrading
 	}
 	if balancer == "" {

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -113,10 +114,10 @@ func (b bundles) create(c *action.Call, in *elb.CreateTrustStoreInput) (_ *elb.C
 	if err := checkName("Trust store", s.Name); err != nil {
 		return nil, err
 	}
-	if store.TrustStores.Has(c, "name", store.Key(c.Account, c.Region, s.Name)) {
+	if store.TrustStoresByName.Has(c, store.Key(c.Account, c.Region, s.Name)) {
 		return nil, apierr.New("DuplicateTrustStoreName", "A trust store with the name '%s' already exists", s.Name)
 	}
-	if store.TrustStores.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxTrustStores {
+	if store.TrustStoresByName.Count(c, store.Key(c.Account, c.Region, "")) >= maxTrustStores {
 		return nil, apierr.New("TooManyTrustStores", "The account already has %d trust stores, the maximum allowed", maxTrustStores)
 	}
 	if s.Tags, err = newTags(in); err != nil {
@@ -152,7 +153,7 @@ func toTrustStore(s *model.TrustStore) *elb.TrustStore {
 }
 
 func describeTrustStores(c *action.Call, in *elb.DescribeTrustStoresInput) (*elb.DescribeTrustStoresOutput, error) {
-	all := slices.Collect(store.TrustStores.Prefix(c, "name", store.Key(c.Account, c.Region, "")))
+	all := slices.Collect(store.TrustStoresByName.Prefix(c, store.Key(c.Account, c.Region, "")))
 	named := slices.Concat(in.TrustStoreArns, in.Names)
 	for _, name := range named {
 		if !slices.ContainsFunc(all, func(s *model.TrustStore) bool { return s.ID == name || s.Name == name }) {
@@ -174,7 +175,7 @@ func describeTrustStoreUsers(c *action.Call, in *elb.DescribeTrustStoreAssociati
 		return nil, err
 	}
 	rows, next, err := kit.Page(c, pager, in.PageSize, in.Marker, kit.Listing[*model.Listener]{
-		Name: s.ID, Rows: store.Listeners.By(c, "trust_store", s.ID), Key: func(l *model.Listener) string { return l.ID },
+		Name: s.ID, Rows: store.ListenersByTrustStore.All(c, s.ID), Key: func(l *model.Listener) string { return l.ID },
 	})
 	users := kit.Map(rows, func(l *model.Listener) *elb.TrustStoreAssociation {
 		return &elb.TrustStoreAssociation{ResourceArn: &l.ID}
@@ -187,7 +188,7 @@ func deleteTrustStore(c *action.Call, in *elb.DeleteTrustStoreInput) (*elb.Delet
 	if err != nil {
 		return nil, err
 	}
-	if store.Listeners.Has(c, "trust_store", s.ID) {
+	if store.ListenersByTrustStore.Has(c, s.ID) {
 		return nil, apierr.New("TrustStoreInUse", "The trust store '%s' is currently in use by a listener", s.ID)
 	}
 	return &elb.DeleteTrustStoreOutput{}, store.TrustStores.Delete(c.Tx, s.ID)
@@ -204,7 +205,7 @@ func shapeMutual(c *action.Call, l *model.Listener, in *elb.MutualAuthentication
 		return invalid("Mutual authentication is supported only for HTTPS listeners")
 	case mode != "verify" && mode != "passthrough", (mode == "verify") != (trusted != ""):
 		return invalid("The mutual authentication mode must be off, passthrough or verify. A trust store is required for verify and not allowed otherwise")
-	case !c.Knows(5):
+	case !c.Knows(schema.BalancerNodes):
 		return store.ErrUpgrading
 	default:
 		if _, err := findTrustStore(c, trusted); err != nil && trusted != "" {

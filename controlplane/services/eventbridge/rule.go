@@ -39,7 +39,7 @@ func (a *API) putRule(c *action.Call, in *events.PutRuleRequest) (*events.PutRul
 	r, err := rule(c, *in.Name, in.EventBusName)
 	switch {
 	case apierr.Is(err, "ResourceNotFoundException") && onDefault(c, in.EventBusName) == nil:
-		if len(slices.Collect(store.EventRules.Prefix(c, "id", store.Key(c.Account, c.Region, "")))) >= maxRules {
+		if len(slices.Collect(store.EventRules.Prefix(c, store.Key(c.Account, c.Region, "")))) >= maxRules {
 			return nil, apierr.New("LimitExceededException", "The requested resource exceeds the maximum number allowed: %d rules.", maxRules)
 		}
 		r = &model.EventRule{ID: store.Key(c.Account, c.Region, *in.Name), Owned: c.Owner(), Name: *in.Name, Created: c.Now(), Tags: model.Tags{}}
@@ -109,7 +109,7 @@ func (a *API) describeRule(c *action.Call, in *events.DescribeRuleRequest) (*eve
 // rules lists the caller's rules that match.
 func rules(c *action.Call, name string, match func(*model.EventRule) bool) kit.Listing[*model.EventRule] {
 	return kit.Listing[*model.EventRule]{
-		Name: name, Rows: store.EventRules.Prefix(c, "id", store.Key(c.Account, c.Region, "")),
+		Name: name, Rows: store.EventRules.Prefix(c, store.Key(c.Account, c.Region, "")),
 		Key: func(r *model.EventRule) string { return r.Name }, Match: match,
 	}
 }

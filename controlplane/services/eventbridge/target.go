@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -46,7 +47,7 @@ func (a *API) putTargets(c *action.Call, in *events.PutTargetsRequest) (*events.
 	if len(all) > maxTargets {
 		return nil, apierr.New("LimitExceededException", "The requested resource exceeds the maximum number allowed: %d targets per rule.", maxTargets)
 	}
-	r.Keep(all, c.Knows(3))
+	r.Keep(all, c.Knows(schema.SealedTargets))
 	return &events.PutTargetsResponse{FailedEntryCount: new(int64(0)), FailedEntries: []*events.PutTargetsResultEntry{}}, store.EventRules.Put(c.Tx, r)
 }
 
@@ -117,7 +118,7 @@ func (a *API) removeTargets(c *action.Call, in *events.RemoveTargetsRequest) (*e
 		}
 		all = slices.Delete(all, i, i+1)
 	}
-	r.Keep(all, c.Knows(3))
+	r.Keep(all, c.Knows(schema.SealedTargets))
 	return out, store.EventRules.Put(c.Tx, r)
 }
 

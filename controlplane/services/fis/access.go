@@ -76,7 +76,7 @@ func (a *api) delegate(c *action.Call, p *model.ExperimentPlan) (err error) {
 	if err := a.RequireOfEither(c, principal, p.Role, source, delivery); err != nil {
 		return err
 	}
-	if !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, name)) {
+	if !store.LogGroupsByName.Has(c, store.Key(c.Account, c.Region, name)) {
 		return invalid("The log group %.200q does not exist in this account and region.", p.LogGroup)
 	}
 	return nil

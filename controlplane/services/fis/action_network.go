@@ -66,7 +66,7 @@ func disconnectSubnet(a *actionRun, role *action.Call, id string) error {
 	if original == nil {
 		return apierr.New(codeTarget, "The subnet %s no longer exists.", id)
 	}
-	if other := store.Faults.First(a.tx, "resource", id); other != nil {
+	if other := store.FaultsByResource.First(a.tx, id); other != nil {
 		return apierr.New(codeTarget, "The subnet %s is already disrupted by the action %s of the experiment %s.",
 			id, other.Action, other.Experiment)
 	}
@@ -97,7 +97,7 @@ func aclOf(r store.Reader, subnet *model.Subnet) *model.NetworkACL {
 	if subnet == nil {
 		return nil
 	}
-	for acl := range store.NetworkACLs.By(r, "vpc", subnet.VPC) {
+	for acl := range store.NetworkACLsByVPC.All(r, subnet.VPC) {
 		if acl.Subnets[subnet.ID] != "" {
 			return acl
 		}
@@ -139,7 +139,7 @@ func blockingEntries(a *actionRun, role *action.Call, subnet *model.Subnet, orig
 		vpc := store.VPCs.Get(a.tx, subnet.VPC)
 		return restrictTo(kept, slices.Concat(vpc.CIDRs(), vpc.IPv6CIDRs())), nil
 	case scopeZone:
-		for other := range store.Subnets.By(a.tx, "vpc", subnet.VPC) {
+		for other := range store.SubnetsByVPC.All(a.tx, subnet.VPC) {
 			if other.Zone != subnet.Zone {
 				blocked = append(blocked, other.CIDR, other.IPv6.CIDR)
 			}
@@ -190,7 +190,7 @@ func withBlock(entry model.ACLEntry, block netip.Prefix) model.ACLEntry {
 func findPrefixList(a *actionRun, role *action.Call) (*model.PrefixList, error) {
 	name := a.Parameters[prefixListParameter]
 	var found []*model.PrefixList
-	for l := range store.PrefixLists.By(a.tx, "account", a.e.Account) {
+	for l := range store.PrefixListsByAccount.All(a.tx, a.e.Account) {
 		if l.Owned == a.e.Owned && (name == l.ID || name == l.Name || name == l.ARNOf("ec2", "prefix-list/"+l.ID)) {
 			found = append(found, l)
 		}
@@ -221,7 +221,7 @@ func reconnectSubnet(a *actionRun, f *model.Fault) error {
 	}
 	// The ACL stays if a user has given it to another subnet, also while a second experiment disrupts that subnet.
 	inUse := len(blocking.Subnets) > 0
-	for other := range store.Faults.By(a.tx, "account", f.Account) {
+	for other := range store.FaultsByAccount.All(a.tx, f.Account) {
 		inUse = inUse || other.OriginalACL == blocking.ID
 	}
 	if inUse {

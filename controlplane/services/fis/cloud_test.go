@@ -208,7 +208,7 @@ func (c *cloud) equal(what string, got, want any) {
 }
 
 func (c *cloud) acls() (all []model.NetworkACL) {
-	for acl := range store.NetworkACLs.By(c.DB.Stale(), "vpc", c.Vars["vpc"]) {
+	for acl := range store.NetworkACLsByVPC.All(c.DB.Stale(), c.Vars["vpc"]) {
 		all = append(all, *acl)
 	}
 	return all

@@ -30,7 +30,7 @@ func findExperiment(c *action.Call, id string) (*model.Experiment, error) {
 
 // ownExperiments returns the caller's experiments in the region, in the order of their IDs.
 func ownExperiments(c *action.Call) []*model.Experiment {
-	all := slices.Collect(store.Experiments.By(c, "account", c.Account))
+	all := slices.Collect(store.ExperimentsByAccount.All(c, c.Account))
 	return slices.DeleteFunc(all, func(e *model.Experiment) bool { return e.Region != c.Region })
 }
 
@@ -139,7 +139,7 @@ var expiryLoop = reconcile.Loop{
 	Name: "experiment expiry", Rarely: 60,
 	Keys: func(v store.View) iter.Seq[string] {
 		return func(yield func(string) bool) {
-			for e := range store.Experiments.Prefix(v, "ended", "") {
+			for e := range store.ExperimentsByEnded.Prefix(v, "") {
 				if v.Time().Sub(e.Ended) < retention || !yield(e.ID) {
 					return
 				}

@@ -1,5 +1,5 @@
 // Package fis implements AWS Fault Injection Service. An experiment injects faults into its own account's instances and
-// subnets with the permissions of a role, and undoes them afterwards. ADR 228 explains how faults are undone.
+// subnets with the permissions of a role, and undoes them afterwards. DESIGN.md explains how faults are undone.
 package fis
 
 import (

@@ -34,7 +34,7 @@ func (a *api) runLoop() reconcile.Loop {
 		Account: store.Experiments.Account, Timeout: time.Minute,
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
-				for e := range store.Experiments.Prefix(v, "active", "") {
+				for e := range store.ExperimentsByActive.Prefix(v, "") {
 					if !yield(e.ID) {
 						return
 					}
@@ -46,7 +46,7 @@ func (a *api) runLoop() reconcile.Loop {
 				hint(e.ID)
 			}
 			if changed, _, _ := store.Alarms.In(w); changed != nil {
-				for e := range store.Experiments.By(v, "active", changed.Account) {
+				for e := range store.ExperimentsByActive.All(v, changed.Account) {
 					hint(e.ID)
 				}
 			}

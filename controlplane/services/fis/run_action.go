@@ -54,7 +54,7 @@ func (a *actionRun) step() (changed bool, err error) {
 		}
 	}
 	switch {
-	case store.Faults.Has(a.tx, "action", store.Key(a.e.ID, a.name)):
+	case store.FaultsByAction.Has(a.tx, store.Key(a.e.ID, a.name)):
 		return a.undoNext()
 	case busy:
 		a.wakeIn(pollInterval)
@@ -94,7 +94,7 @@ func (a *actionRun) begin() (changed bool, err error) {
 // undoNext undoes one of the action's faults. If all are postponed, the action's reason says what it is waiting for.
 func (a *actionRun) undoNext() (changed bool, err error) {
 	p := a.progress()
-	for f := range store.Faults.By(a.tx, "action", store.Key(a.e.ID, a.name)) {
+	for f := range store.FaultsByAction.All(a.tx, store.Key(a.e.ID, a.name)) {
 		if why, ok := a.postponed[faultKey(f)]; ok {
 			p.Reason = clipReason(fmt.Sprintf("Waiting to restore %s: %s", f.Resource, why))
 			continue

@@ -20,7 +20,7 @@ func findTemplate(c *action.Call, id string) (*model.ExperimentTemplate, error) 
 
 // ownTemplates returns the caller's templates in the region, in the order of their IDs.
 func ownTemplates(c *action.Call) []*model.ExperimentTemplate {
-	all := slices.Collect(store.ExperimentTemplates.By(c, "account", c.Account))
+	all := slices.Collect(store.ExperimentTemplatesByAccount.All(c, c.Account))
 	return slices.DeleteFunc(all, func(t *model.ExperimentTemplate) bool { return t.Region != c.Region })
 }
 

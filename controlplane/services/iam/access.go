@@ -195,7 +195,7 @@ func callerOf(c *action.Call) (*caller, error) {
 	case out.session != nil && out.session.Role != "":
 		out.Identity = store.Identities.Get(c.Tx, out.session.Role)
 	default:
-		out.Identity = store.Identities.First(c.Tx, "name", store.IAMName(c.Identity.Account, model.IAMUser, c.Identity.User))
+		out.Identity = store.IdentitiesByName.First(c.Tx, store.IAMName(c.Identity.Account, model.IAMUser, c.Identity.User))
 		if s := out.session; s != nil && out.Identity != nil && !s.Issued.IsZero() && out.Created.After(s.Issued) {
 			out.Identity = nil // the session belongs to an earlier user of that name
 		}

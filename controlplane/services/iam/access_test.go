@@ -68,7 +68,7 @@ func TestAccess(t *testing.T) {
 	// A session has what its role has, and no more than its own policies.
 	w.does("CreateRole", "RoleName", "deploy", "AssumeRolePolicyDocument", trust)
 	w.does("AttachRolePolicy", "RoleName", "deploy", "PolicyArn", "arn:aws:iam::aws:policy/AmazonEC2FullAccess")
-	role := store.Identities.First(w.db.Stale(), "name", store.IAMName(me, "role", "deploy"))
+	role := store.IdentitiesByName.First(w.db.Stale(), store.IAMName(me, "role", "deploy"))
 	session := action.Session{Role: role.ID, RoleName: "deploy", Name: "s1", Issued: time.Now()}
 	if err := may(w, a, action.Identity{Session: &session}, "ec2:StopInstances", on("x")); err != nil {
 		t.Error(err)

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -38,7 +39,7 @@ func holder(c *action.Call, name *string) (string, error) {
 
 // keysOf returns the access keys of a user of the account, in the order of their ids.
 func keysOf(c *action.Call, user string) (out []*model.AccessKey) {
-	for k := range store.AccessKeys.By(c.Tx, "account", c.Account) {
+	for k := range store.AccessKeysByAccount.All(c.Tx, c.Account) {
 		if k.User == user && !k.Over(c.Now()) {
 			out = append(out, k)
 		}
@@ -97,7 +98,7 @@ func listAccessKeys(c *action.Call, in *iam.ListAccessKeysRequest) (*iam.ListAcc
 // findKey returns the key that a request names. If the request ends the key's use, the key must not be the last active
 // key of the account's root, because nobody could undo that.
 func findKey(c *action.Call, name *string, id string, ending bool) (*model.AccessKey, error) {
-	if !c.Knows(2) { // older servers take inactive keys for active ones
+	if !c.Knows(schema.KeyStates) { // older servers take inactive keys for active ones
 		return nil, store.ErrUpgrading
 	}
 	user, err := holder(c, name)

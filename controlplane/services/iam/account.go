@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -31,10 +32,10 @@ func registerAccount(r *registry) {
 
 func getAccountSummary(c *action.Call, _ *iam.GetAccountSummaryRequest) (*iam.GetAccountSummaryResponse, error) {
 	count := func(k kind) int64 {
-		return int64(store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, "")))
+		return int64(store.IdentitiesByName.Count(c.Tx, store.IAMName(c.Account, k.name, "")))
 	}
 	versions := int64(0)
-	for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
+	for p := range store.ManagedPoliciesByName.Prefix(c.Tx, store.IAMName(c.Account, "policy", "")) {
 		versions += int64(len(p.Versions))
 	}
 	present := func(there bool) int64 {
@@ -49,8 +50,8 @@ func getAccountSummary(c *action.Call, _ *iam.GetAccountSummaryRequest) (*iam.Ge
 	}
 	return &iam.GetAccountSummaryResponse{SummaryMap: map[string]int64{
 		"Users": count(users), "UsersQuota": maxUsers, "Groups": count(groups), "GroupsQuota": maxGroups, "Roles": count(roles), "RolesQuota": maxRoles,
-		"Policies": int64(store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", ""))), "PoliciesQuota": maxPolicies,
-		"InstanceProfiles": int64(store.InstanceProfiles.Count(c.Tx, "name", store.IAMName(c.Account, "instance-profile", ""))), "InstanceProfilesQuota": maxProfiles,
+		"Policies": int64(store.ManagedPoliciesByName.Count(c.Tx, store.IAMName(c.Account, "policy", ""))), "PoliciesQuota": maxPolicies,
+		"InstanceProfiles": int64(store.InstanceProfilesByName.Count(c.Tx, store.IAMName(c.Account, "instance-profile", ""))), "InstanceProfilesQuota": maxProfiles,
 		"PolicyVersionsInUse": versions, "PolicyVersionsInUseQuota": maxPolicies * maxVersions, "VersionsPerPolicyQuota": maxVersions,
 		"PolicySizeQuota": maxManagedSize, "UserPolicySizeQuota": maxUserSize, "GroupPolicySizeQuota": maxGroupSize, "RolePolicySizeQuota": maxRoleSize, "AssumeRolePolicySizeQuota": maxTrustSize,
 		"AttachedPoliciesPerUserQuota": maxAttached, "AttachedPoliciesPerGroupQuota": maxAttached, "AttachedPoliciesPerRoleQuota": maxAttached,
@@ -70,7 +71,7 @@ func findAccount(c *action.Call, id string) (*model.Account, error) {
 var aliasForm = regexp.MustCompile(`^[a-z0-9]([a-z0-9]|-[a-z0-9])*$`)
 
 func createAlias(c *action.Call, in *iam.CreateAccountAliasRequest) (*iam.CreateAccountAliasResult, error) {
-	if !c.Knows(2) {
+	if !c.Knows(schema.AccountSettings) {
 		return nil, store.ErrUpgrading
 	}
 	if !aliasForm.MatchString(*in.AccountAlias) {
@@ -120,7 +121,7 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 		}
 	}
 	if wanted(iam.EntityTypeLocalManagedPolicy) {
-		for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
+		for p := range store.ManagedPoliciesByName.Prefix(c.Tx, store.IAMName(c.Account, "policy", "")) {
 			all = append(all, entry{"3" + folded(p.Name), nil, p})
 		}
 	}
@@ -152,7 +153,7 @@ func getAuthorizationDetails(c *action.Call, in *iam.GetAccountAuthorizationDeta
 			d := &iam.RoleDetail{RoleName: &i.Name, RoleId: &i.ID, Arn: new(i.ARN()), Path: &i.Path, CreateDate: &i.Created, PermissionsBoundary: boundaryOf(i), Tags: tagsOf(i.Tags),
 				AssumeRolePolicyDocument: encoded(ShowPolicy(c, policy.Trust, i.Role.Trust)),
 				RolePolicyList:           policyDetails(i), AttachedManagedPolicies: kit.Map(i.Attached, attachedPolicy),
-				InstanceProfileList: profileList(c, slices.Collect(store.InstanceProfiles.By(c, "role", i.ID)))}
+				InstanceProfileList: profileList(c, slices.Collect(store.InstanceProfilesByRole.All(c, i.ID)))}
 			out.RoleDetailList = append(out.RoleDetailList, d)
 		}
 	}

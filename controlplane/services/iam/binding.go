@@ -35,7 +35,7 @@ func BindPrincipal(r store.Reader, principal string) (bound string, ok bool) {
 		return principal, strings.HasPrefix(a.Resource, model.IAMRole+servicePath)
 	case "assumed-role":
 		name, session, _ := strings.Cut(rest, "/")
-		if i := store.Identities.First(r, "name", store.IAMName(a.Account, model.IAMRole, name)); i != nil && i.Name == name && session != "" {
+		if i := store.IdentitiesByName.First(r, store.IAMName(a.Account, model.IAMRole, name)); i != nil && i.Name == name && session != "" {
 			return i.ID + ":" + session, true
 		}
 		return principal, false
@@ -68,7 +68,7 @@ func principalByID(r store.Reader, id string) *model.Identity {
 func identityAt(r store.Reader, text string) *model.Identity {
 	a, _ := arn.Parse(text)
 	kind, _ := a.Split()
-	if i := store.Identities.First(r, "name", store.IAMName(a.Account, kind, a.Name())); i != nil && i.ARN() == text {
+	if i := store.IdentitiesByName.First(r, store.IAMName(a.Account, kind, a.Name())); i != nil && i.ARN() == text {
 		return i
 	}
 	return nil

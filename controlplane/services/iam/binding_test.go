@@ -24,7 +24,7 @@ func TestTrustFollowsTheUser(t *testing.T) {
 			grant := member(c.do("kms:CreateGrant", args{"KeyId": byGrant, "GranteePrincipal": amy, "Operations": []string{"DescribeKey"}}), "GrantId")
 			if rows != "new" {
 				err := c.update(func(call *action.Call) error {
-					r := *store.Identities.First(call, "name", store.IAMName(other, "role", "r"))
+					r := *store.IdentitiesByName.First(call, store.IAMName(other, "role", "r"))
 					k, g := *store.KMSKeys.Get(call, byPolicy), *store.KMSGrants.Get(call, grant)
 					r.Role.Trust, k.Policy, g.Grantee = strings.ReplaceAll(trusting(amy), "/", `\/`), keyPolicy(me, amy), amy
 					return errors.Join(store.Identities.Put(call.Tx, &r), store.KMSKeys.Put(call.Tx, &k), store.KMSGrants.Put(call.Tx, &g))

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/kit/authref"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -62,9 +63,9 @@ func checkAttachable(c *action.Call, arn string) error {
 		return nil
 	case p.Path == servicePath:
 		return apierr.New("PolicyNotAttachable", "The policy %s is reserved for a service-linked role. Use CreateServiceLinkedRole.", p.Name)
-	case !c.Knows(9) && slices.ContainsFunc(schema9Policies, func(x kit.Policy) bool { return x.Name == p.Name }):
+	case !c.Knows(schema.ServicePolicies) && slices.ContainsFunc(schema9Policies, func(x kit.Policy) bool { return x.Name == p.Name }):
 		return store.ErrUpgrading
-	case !c.Knows(12) && slices.Contains(schema12Policies, p.Name):
+	case !c.Knows(schema.Usage) && slices.Contains(schema12Policies, p.Name):
 		return store.ErrUpgrading
 	}
 	return nil

@@ -107,11 +107,11 @@ func callerNamed(r store.Reader, name string) (*action.Identity, error) {
 				return &action.Identity{Account: p.Account, User: root}, nil
 			}
 		case policy.Session:
-			if i := store.Identities.First(r, "name", store.IAMName(p.Account, model.IAMRole, p.Name)); i != nil {
+			if i := store.IdentitiesByName.First(r, store.IAMName(p.Account, model.IAMRole, p.Name)); i != nil {
 				return roleIdentity(i, p.Session), nil
 			}
 		default:
-			if i := store.Identities.First(r, "name", store.IAMName(p.Account, model.IAMUser, p.Name)); i != nil {
+			if i := store.IdentitiesByName.First(r, store.IAMName(p.Account, model.IAMUser, p.Name)); i != nil {
 				found = append(found, i)
 			}
 		}

@@ -42,7 +42,7 @@ func getGroup(c *action.Call, in *iam.GetGroupRequest) (*iam.GetGroupResponse, e
 	if err != nil {
 		return nil, err
 	}
-	members := slices.Collect(store.Identities.By(c.Tx, "group", i.ID))
+	members := slices.Collect(store.IdentitiesByGroup.All(c.Tx, i.ID))
 	rows, truncated, next, err := page(c, "GetGroup", in.Marker, in.MaxItems, members, nameOf)
 	return &iam.GetGroupResponse{Group: groupOf(i), Users: kit.Map(rows, listedUser), IsTruncated: truncated, Marker: next}, err
 }
@@ -54,7 +54,7 @@ func listGroups(c *action.Call, in *iam.ListGroupsRequest) (*iam.ListGroupsRespo
 
 func deleteGroup(c *action.Call, in *iam.DeleteGroupRequest) (*iam.DeleteGroupResult, error) {
 	return nil, groups.remove(c, *in.GroupName, func(i *model.Identity) error {
-		if store.Identities.Has(c.Tx, "group", i.ID) {
+		if store.IdentitiesByGroup.Has(c.Tx, i.ID) {
 			return conflict("Cannot delete entity, must remove users from group first.")
 		}
 		return nil

@@ -31,7 +31,7 @@ var (
 
 // get returns an identity by its name, which must be there.
 func (k kind) get(c *action.Call, name string) (*model.Identity, error) {
-	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, k.name, name))
+	i := store.IdentitiesByName.First(c.Tx, store.IAMName(c.Account, k.name, name))
 	if i == nil {
 		return nil, noSuchEntity("The %s with name %s cannot be found.", k.name, name)
 	}
@@ -51,7 +51,7 @@ func (k kind) change(c *action.Call, name string, change func(*model.Identity) e
 
 // list returns the identities below a path in the order of their names.
 func (k kind) list(c *action.Call, path *string) (out []*model.Identity) {
-	for i := range store.Identities.Prefix(c.Tx, "name", store.IAMName(c.Account, k.name, "")) {
+	for i := range store.IdentitiesByName.Prefix(c.Tx, store.IAMName(c.Account, k.name, "")) {
 		if strings.HasPrefix(i.Path, ptr.Val(path)) {
 			out = append(out, i)
 		}
@@ -64,7 +64,7 @@ func nameOf(i *model.Identity) string { return folded(i.Name) }
 // create puts a new identity. more adds what its kind has besides.
 func (k kind) create(c *action.Call, name, path *string, boundary *string, tags []wire.Tag, more func(*model.Identity) error) (*model.Identity, error) {
 	at, storedTags, err := checkNew(k.name+"Name", *name, path, tags)
-	count := store.Identities.Count(c.Tx, "name", store.IAMName(c.Account, k.name, ""))
+	count := store.IdentitiesByName.Count(c.Tx, store.IAMName(c.Account, k.name, ""))
 	if err := cmp.Or(k.checkReserved(*name), err, limit(k.quota, count, k.most)); err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func self(c *action.Call) (*model.Identity, error) {
 	if c.Identity.IsRoot() {
 		return nil, nil
 	}
-	i := store.Identities.First(c.Tx, "name", store.IAMName(c.Account, model.IAMUser, c.Identity.User))
+	i := store.IdentitiesByName.First(c.Tx, store.IAMName(c.Account, model.IAMUser, c.Identity.User))
 	if i == nil {
 		return nil, apierr.New("ValidationError", "Must specify userName when calling with non-User credentials")
 	}

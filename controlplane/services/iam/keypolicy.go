@@ -26,7 +26,7 @@ func keyOf(r store.Reader, about wire.Resource) *model.KMSKey {
 
 // someKeyBindsRoot spares root users the evaluation of their requests in a cloud where no key has its own policy.
 func someKeyBindsRoot(r store.Reader) bool {
-	return store.KMSKeys.Has(r, "binds_root", store.BindsRoot)
+	return store.KMSKeysByBindsRoot.Has(r, store.BindsRoot)
 }
 
 // keyLimitsRoot reports whether a key's policy decides a request of a root user. As with other resources, the owner's root
@@ -85,7 +85,7 @@ func grantOf(r store.Reader, k *model.KMSKey, who policy.Principal, about wire.R
 		shown := ShowPrincipal(r, principal)
 		return shown != "" && (shown == who.ARN() || shown == who.SessionARN())
 	}
-	for g := range store.KMSGrants.By(r, "key", k.ID) {
+	for g := range store.KMSGrantsByKey.All(r, k.ID) {
 		if operation == "RetireGrant" && is(g.Retiring) && slices.Contains(about.Keys["kms:GrantId"], g.ID) {
 			return g
 		}

@@ -6,12 +6,13 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // Used writes down that a key or a role was used.
 func Used(tx *store.Tx, who action.Identity, at time.Time) error {
-	if !tx.Knows(2) {
+	if !tx.Knows(schema.KeyStates) {
 		return nil
 	}
 	use := model.LastUse{At: at.UTC().Truncate(time.Second), Service: who.Service, Region: who.Region}

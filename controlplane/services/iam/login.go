@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -252,7 +253,7 @@ func deletePasswordPolicy(c *action.Call, _ *iam.DeleteAccountPasswordPolicyRequ
 }
 
 func setPasswordPolicy(c *action.Call, p model.PasswordPolicy) error {
-	if !c.Knows(2) {
+	if !c.Knows(schema.AccountSettings) {
 		return store.ErrUpgrading
 	}
 	return accountRows.change(c, c.Account, func(a *model.Account) error {

@@ -49,7 +49,7 @@ func policyNamed(r store.Reader, account, arn string) *model.ManagedPolicy {
 	if p := awsPolicies.get(arn); p != nil {
 		return p
 	}
-	p := store.ManagedPolicies.First(r, "name", store.IAMName(account, "policy", arn[strings.LastIndexByte(arn, '/')+1:]))
+	p := store.ManagedPoliciesByName.First(r, store.IAMName(account, "policy", arn[strings.LastIndexByte(arn, '/')+1:]))
 	if p == nil || p.ARN() != arn {
 		return nil
 	}
@@ -93,12 +93,12 @@ func findVersion(c *action.Call, arn, version string) (*model.ManagedPolicy, *mo
 
 // attachments counts what a policy is attached to, and whose boundary it is, in an account.
 func attachments(c *action.Call, arn string) (attached, boundaries int64) {
-	for i := range store.Identities.By(c.Tx, "policy", arn) {
+	for i := range store.IdentitiesByPolicy.All(c.Tx, arn) {
 		if i.Account == c.Account {
 			attached++
 		}
 	}
-	for i := range store.Identities.By(c.Tx, "boundary", arn) {
+	for i := range store.IdentitiesByBoundary.All(c.Tx, arn) {
 		if i.Account == c.Account {
 			boundaries++
 		}
@@ -126,7 +126,7 @@ func checkManaged(document string) error {
 
 func createPolicy(c *action.Call, in *iam.CreatePolicyRequest) (*iam.CreatePolicyResponse, error) {
 	path, tags, err := checkNew("policyName", *in.PolicyName, in.Path, in.RequestTags())
-	count := store.ManagedPolicies.Count(c.Tx, "name", store.IAMName(c.Account, "policy", ""))
+	count := store.ManagedPoliciesByName.Count(c.Tx, store.IAMName(c.Account, "policy", ""))
 	if err := cmp.Or(err, checkManaged(*in.PolicyDocument), limit("PoliciesPerAccount", count, maxPolicies)); err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func listPolicies(c *action.Call, in *iam.ListPoliciesRequest) (*iam.ListPolicie
 		}
 	}
 	if ptr.Val(in.Scope) != "AWS" {
-		for p := range store.ManagedPolicies.Prefix(c.Tx, "name", store.IAMName(c.Account, "policy", "")) {
+		for p := range store.ManagedPoliciesByName.Prefix(c.Tx, store.IAMName(c.Account, "policy", "")) {
 			take(p)
 		}
 	}
@@ -251,11 +251,14 @@ func listEntitiesForPolicy(c *action.Call, in *iam.ListEntitiesForPolicyRequest)
 		return nil, err
 	}
 	byID := map[string]*model.Identity{}
-	for index, usage := range map[string]string{"policy": iam.PolicyUsageTypePermissionsPolicy, "boundary": iam.PolicyUsageTypePermissionsBoundary} {
+	for usage, index := range map[string]*store.Index[*model.Identity]{
+		iam.PolicyUsageTypePermissionsPolicy:   store.IdentitiesByPolicy,
+		iam.PolicyUsageTypePermissionsBoundary: store.IdentitiesByBoundary,
+	} {
 		if in.PolicyUsageFilter != nil && *in.PolicyUsageFilter != usage {
 			continue
 		}
-		for i := range store.Identities.By(c.Tx, index, p.ARN()) {
+		for i := range index.All(c.Tx, p.ARN()) {
 			if i.Account == c.Account && strings.HasPrefix(i.Path, ptr.Val(in.PathPrefix)) && (in.EntityFilter == nil || strings.EqualFold(*in.EntityFilter, i.Kind)) {
 				byID[i.ID] = i
 			}

@@ -122,11 +122,7 @@ func TestServiceLinkedRolesHaveTheirPolicies(t *testing.T) {
 // A server of the previous release would fail every request of an identity with a policy that it does not have.
 func TestNewPoliciesWaitForTheUpgrade(t *testing.T) {
 	c := newCloud(t)
-	replica := store.NewReplica()
-	if err := replica.Apply(1, &store.Entry{Schema: 8, Open: true, At: 1}, nil); err != nil {
-		t.Fatal(err)
-	}
-	c.db = store.MemoryOf(replica)
+	c.db = store.NewMemoryAt(8)
 	c.userWith("amy", "ReadOnlyAccess")
 	const policy = awsPolicyARN + "AutoScalingFullAccess"
 	for name, members := range map[string]args{

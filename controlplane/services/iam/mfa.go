@@ -62,12 +62,12 @@ func findDevice(c *action.Call, id string) (*model.MFADevice, error) {
 
 // accountDevices returns the devices of the caller's account.
 func accountDevices(c *action.Call) []*model.MFADevice {
-	return slices.Collect(store.MFADevices.Prefix(c, "id", serial(c.Account, "/", "")))
+	return slices.Collect(store.MFADevices.Prefix(c, serial(c.Account, "/", "")))
 }
 
 // devicesOf returns the devices of a user or the root.
 func devicesOf(r store.Reader, account, holder string) []*model.MFADevice {
-	return slices.Collect(store.MFADevices.By(r, "holder", store.Key(account, holder)))
+	return slices.Collect(store.MFADevicesByHolder.All(r, store.Key(account, holder)))
 }
 
 // freshDevice is a seed with its picture, made before the transaction.

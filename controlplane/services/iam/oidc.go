@@ -83,7 +83,7 @@ func registerIssuers(r *registry) {
 
 // issuersOf returns the providers of the caller's account.
 func issuersOf(c *action.Call) []*model.OIDCProvider {
-	return slices.Collect(store.OIDCProviders.Prefix(c, "id", issuerARN(c.Account, "")))
+	return slices.Collect(store.OIDCProviders.Prefix(c, issuerARN(c.Account, "")))
 }
 
 // listed is a list that is never nil.

@@ -30,7 +30,7 @@ func registerProfiles(r *registry) {
 }
 
 func findProfile(c *action.Call, name string) (*model.InstanceProfile, error) {
-	p := store.InstanceProfiles.First(c.Tx, "name", store.IAMName(c.Account, "instance-profile", name))
+	p := store.InstanceProfilesByName.First(c.Tx, store.IAMName(c.Account, "instance-profile", name))
 	if p == nil {
 		return nil, noSuchEntity("Instance Profile %s cannot be found.", name)
 	}
@@ -54,7 +54,7 @@ func createProfile(c *action.Call, in *iam.CreateInstanceProfileRequest) (*iam.C
 	if err != nil {
 		return nil, err
 	}
-	if err := limit("InstanceProfilesPerAccount", store.InstanceProfiles.Count(c.Tx, "name", store.IAMName(c.Account, "instance-profile", "")), maxProfiles); err != nil {
+	if err := limit("InstanceProfilesPerAccount", store.InstanceProfilesByName.Count(c.Tx, store.IAMName(c.Account, "instance-profile", "")), maxProfiles); err != nil {
 		return nil, err
 	}
 	p := &model.InstanceProfile{ID: newID("AIPA"), Account: c.Account, Name: *in.InstanceProfileName, Path: path, Created: c.Now(), Tags: tags}
@@ -66,7 +66,7 @@ func profileName(p *model.InstanceProfile) string { return folded(p.Name) }
 
 func listProfiles(c *action.Call, in *iam.ListInstanceProfilesRequest) (*iam.ListInstanceProfilesResponse, error) {
 	var all []*model.InstanceProfile
-	for p := range store.InstanceProfiles.Prefix(c.Tx, "name", store.IAMName(c.Account, "instance-profile", "")) {
+	for p := range store.InstanceProfilesByName.Prefix(c.Tx, store.IAMName(c.Account, "instance-profile", "")) {
 		if strings.HasPrefix(p.Path, ptr.Val(in.PathPrefix)) {
 			all = append(all, p)
 		}
@@ -80,7 +80,7 @@ func listProfilesForRole(c *action.Call, in *iam.ListInstanceProfilesForRoleRequ
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Collect(store.InstanceProfiles.By(c.Tx, "role", role.ID))
+	all := slices.Collect(store.InstanceProfilesByRole.All(c.Tx, role.ID))
 	rows, truncated, next, err := page(c, "profiles"+role.ID, in.Marker, in.MaxItems, all, profileName)
 	return &iam.ListInstanceProfilesForRoleResponse{InstanceProfiles: profileList(c, rows), IsTruncated: truncated, Marker: next}, err
 }

@@ -109,10 +109,10 @@ func targetOf(c *action.Call, text func(member string) string, name, resourceTyp
 func existing(c *action.Call, resourceType, name string) string {
 	key := store.IAMName(c.Account, resourceType, name)
 	if resourceType == "instance-profile" {
-		if p := store.InstanceProfiles.First(c, "name", key); p != nil {
+		if p := store.InstanceProfilesByName.First(c, key); p != nil {
 			return p.ARN()
 		}
-	} else if i := store.Identities.First(c, "name", key); i != nil {
+	} else if i := store.IdentitiesByName.First(c, key); i != nil {
 		return i.ARN()
 	}
 	return arn.IAM(c.Account, resourceType+"/"+name)

@@ -30,7 +30,7 @@ func registerRoles(r *registry) {
 	wire.Handle(r, writes("UpdateAssumeRolePolicy", "role"), updateAssumeRolePolicy)
 	wire.Handle(r, writes("DeleteRole", "role"), func(c *action.Call, in *iam.DeleteRoleRequest) (*iam.DeleteRoleResult, error) {
 		return nil, roles.remove(c, *in.RoleName, func(i *model.Identity) error {
-			if store.InstanceProfiles.Has(c.Tx, "role", i.ID) {
+			if store.InstanceProfilesByRole.Has(c.Tx, i.ID) {
 				return conflict("Cannot delete entity, must remove roles from instance profile first.")
 			}
 			return nil

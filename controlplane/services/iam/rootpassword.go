@@ -35,7 +35,7 @@ func (p *RootPassword) Recover(tx *store.Tx) error {
 			return err
 		}
 	}
-	for old := range store.ConsoleSessions.By(tx, "user", store.Key(p.account, root)) {
+	for old := range store.ConsoleSessionsByUser.All(tx, store.Key(p.account, root)) {
 		session := *old
 		session.Ended = true
 		if err := store.ConsoleSessions.Put(tx, &session); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -79,7 +80,7 @@ func createServiceLinkedRole(c *action.Call, in *iam.CreateServiceLinkedRoleRequ
 		return nil, apierr.New("InvalidInput", "%s is not a valid service name. Use a name such as autoscaling.amazonaws.com.", service)
 	}
 	name := serviceRoleName(service, ptr.Val(in.CustomSuffix))
-	if store.Identities.First(c.Tx, "name", store.IAMName(c.Account, model.IAMRole, name)) != nil {
+	if store.IdentitiesByName.First(c.Tx, store.IAMName(c.Account, model.IAMRole, name)) != nil {
 		return nil, apierr.New("InvalidInput", "Service role name %s has been taken in this account, please try a different suffix.", name)
 	}
 	i, err := roles.create(c, &name, new(servicePath+service+"/"), nil, nil, func(i *model.Identity) error {
@@ -87,7 +88,7 @@ func createServiceLinkedRole(c *action.Call, in *iam.CreateServiceLinkedRoleRequ
 			Trust:       `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"` + service + `"},"Action":"sts:AssumeRole"}]}`,
 			Description: ptr.Val(in.Description), MaxSession: defaultSession,
 		}
-		if name := linkedPolicyNames[service]; name != "" && c.Knows(9) { // older servers do not have the policy
+		if name := linkedPolicyNames[service]; name != "" && c.Knows(schema.ServicePolicies) { // older servers do not have the policy
 			i.Attached = []string{arn.IAM(everyAccount, "policy"+servicePath+name)}
 		}
 		return nil

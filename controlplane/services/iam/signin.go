@@ -119,7 +119,7 @@ func loginNamed(r store.Reader, account, user string) (*model.Login, string) {
 	if folded(user) == root {
 		return loginOf(r, account, root), root
 	}
-	i := store.Identities.First(r, "name", store.IAMName(account, model.IAMUser, user))
+	i := store.IdentitiesByName.First(r, store.IAMName(account, model.IAMUser, user))
 	if i == nil {
 		return nil, ""
 	}

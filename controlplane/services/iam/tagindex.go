@@ -11,22 +11,22 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.Identities.Prefix(c, "name", store.IAMName(c.Account, model.IAMUser, "")) {
+		for row := range store.IdentitiesByName.Prefix(c, store.IAMName(c.Account, model.IAMUser, "")) {
 			all[row.ARN()] = row.Tags
 		}
-		for row := range store.Identities.Prefix(c, "name", store.IAMName(c.Account, model.IAMRole, "")) {
+		for row := range store.IdentitiesByName.Prefix(c, store.IAMName(c.Account, model.IAMRole, "")) {
 			all[row.ARN()] = row.Tags
 		}
-		for row := range store.ManagedPolicies.Prefix(c, "name", store.IAMName(c.Account, "policy", "")) {
+		for row := range store.ManagedPoliciesByName.Prefix(c, store.IAMName(c.Account, "policy", "")) {
 			all[row.ARN()] = row.Tags
 		}
-		for row := range store.InstanceProfiles.Prefix(c, "name", store.IAMName(c.Account, "instance-profile", "")) {
+		for row := range store.InstanceProfilesByName.Prefix(c, store.IAMName(c.Account, "instance-profile", "")) {
 			all[row.ARN()] = row.Tags
 		}
-		for row := range store.MFADevices.Prefix(c, "id", serial(c.Account, "/", "")) {
+		for row := range store.MFADevices.Prefix(c, serial(c.Account, "/", "")) {
 			all[row.ID] = row.Tags
 		}
-		for row := range store.OIDCProviders.Prefix(c, "id", issuerARN(c.Account, "")) {
+		for row := range store.OIDCProviders.Prefix(c, issuerARN(c.Account, "")) {
 			all[row.ID] = row.Tags
 		}
 	},

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -95,7 +96,7 @@ func running(c *action.Call, id string) (*model.Instance, error) {
 
 // send stores a key. Those that have ended go then: nothing reads them any more.
 func send(c *action.Call, i *model.Instance, user, key string) error {
-	if !c.Knows(3) {
+	if !c.Knows(schema.InstanceConnect) {
 		return store.ErrUpgrading
 	}
 	pub, _, _, rest, err := ssh.ParseAuthorizedKey([]byte(key))

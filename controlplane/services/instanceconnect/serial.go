@@ -49,7 +49,7 @@ func (s *SerialConsole) allowed(ctx context.Context, instance string, key ssh.Pu
 		return errNoKey
 	}
 	line := strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key)))
-	for k := range store.ConnectKeys.By(v, "instance", instance) {
+	for k := range store.ConnectKeysByInstance.All(v, instance) {
 		if k.User == "" && k.Line == line && s.Now().Before(k.Ends) {
 			return nil
 		}

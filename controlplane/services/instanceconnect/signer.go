@@ -45,7 +45,7 @@ type ForGuest struct {
 func (s *Signer) ForGuest(r store.Reader, i *model.Instance, now time.Time) (*ForGuest, error) {
 	out := &ForGuest{Keys: map[string]string{}}
 	var by *signing
-	for k := range store.ConnectKeys.By(r, "instance", i.ID) {
+	for k := range store.ConnectKeysByInstance.All(r, i.ID) {
 		if k.User == "" || !now.Before(k.Ends) {
 			continue
 		}

@@ -64,7 +64,7 @@ func (s *service) clonePlan(c *action.Call, source, image, name string) (*job.Pl
 	if err != nil {
 		return nil, err
 	}
-	for other := range store.Instances.By(c, "account", c.Account) {
+	for other := range store.InstancesByAccount.All(c, c.Account) {
 		if other.Region == c.Region && other.Tags["Name"] == name && other.Effective() != model.WantTerminated {
 			return nil, refuse("an instance named %q already exists; choose another name", name)
 		}
@@ -138,7 +138,7 @@ func deregisterCall(image string) call {
 }
 
 func (p *clone) snapshot(r *job.Run) error {
-	if other := store.Jobs.First(r, "lock", p.Source); other != nil {
+	if other := store.JobsByLock.First(r, p.Source); other != nil {
 		return job.Wait("waiting for the %s %s", other.Kind, other.ID)
 	}
 	if _, _, err := settled(r, p.Source); err != nil {

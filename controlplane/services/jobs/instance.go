@@ -102,7 +102,7 @@ func settled(r *job.Run, id string) (_ *model.Instance, running bool, err error)
 
 // attachedTo returns an instance's volumes. Snapshots leave its CDs out.
 func attachedTo(r store.Reader, instance string) []*model.Volume {
-	return slices.DeleteFunc(slices.Collect(store.Volumes.By(r, "instance", instance)), func(v *model.Volume) bool {
+	return slices.DeleteFunc(slices.Collect(store.VolumesByInstance.All(r, instance)), func(v *model.Volume) bool {
 		return v.IsCD() || v.State == model.VolumeDeleting
 	})
 }

@@ -133,7 +133,7 @@ func decide(c store.Reader, i *model.Instance, s *snapshot) (r *rollback, untouc
 	r = &rollback{Instance: i.ID, Zone: i.Zone, Image: s.id, Running: i.Effective() == model.WantRunning}
 	r.Start = r.Running || unfinished(i.Tags)[1] == "running"
 	var marked []*model.Volume
-	for v := range store.Volumes.By(c, "account", i.Account) {
+	for v := range store.VolumesByAccount.All(c, i.Account) {
 		if unfinished(v.Tags)[0] != i.ID || v.State == model.VolumeDeleting || v.Bin.Holds() {
 			continue
 		}

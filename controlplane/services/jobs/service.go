@@ -48,7 +48,7 @@ func (s *service) listJobs(c *action.Call, in *api.ListJobsRequest) (*api.ListJo
 	if err := s.mayLook(c); err != nil {
 		return nil, err
 	}
-	all := slices.DeleteFunc(slices.Collect(store.Jobs.By(c, "account", c.Account)), func(j *model.Job) bool {
+	all := slices.DeleteFunc(slices.Collect(store.JobsByAccount.All(c, c.Account)), func(j *model.Job) bool {
 		return j.Region != c.Region || in.Subject != nil && *in.Subject != j.Subject
 	})
 	slices.SortFunc(all, func(a, b *model.Job) int { return b.Created.Compare(a.Created) })

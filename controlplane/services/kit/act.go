@@ -43,7 +43,7 @@ func ofCaller(c *action.Call, service string) (model.Delegation, error) {
 		d.Policies, d.Tags, d.MFA = s.Policies, s.Tags, !s.MFA.IsZero()
 	}
 	if d.Principal == "" && who.User != "" && who.User != "root" {
-		user := store.Identities.First(c, "name", store.IAMName(c.Account, model.IAMUser, who.User))
+		user := store.IdentitiesByName.First(c, store.IAMName(c.Account, model.IAMUser, who.User))
 		if user == nil {
 			return d, denied("The user %s no longer exists.", who.User)
 		}
@@ -55,7 +55,7 @@ func ofCaller(c *action.Call, service string) (model.Delegation, error) {
 // Role returns an account's role by its ARN, or nil.
 func Role(r store.Reader, account, role string) *model.Identity {
 	a, _ := arn.Parse(role)
-	found := store.Identities.First(r, "name", store.IAMName(account, model.IAMRole, a.Name()))
+	found := store.IdentitiesByName.First(r, store.IAMName(account, model.IAMRole, a.Name()))
 	if found == nil || found.ARN() != role {
 		return nil
 	}

@@ -51,7 +51,7 @@ func target(c *action.Call, keyID *string) (*model.KMSKey, error) {
 	if err != nil {
 		return nil, err
 	}
-	if n := store.KMSAliases.Count(c, "key", k.ID); n >= maxAliases {
+	if n := store.KMSAliasesByKey.Count(c, k.ID); n >= maxAliases {
 		return nil, apierr.New("LimitExceededException", "%s already has %d aliases, the maximum allowed for a key.", k.ARN(), n)
 	}
 	return k, nil
@@ -105,7 +105,7 @@ func (a *API) listAliases(c *action.Call, in *kms.ListAliasesRequest) (*kms.List
 		of = k.ID
 	}
 	rows, next, more, err := page(c, in.Limit, in.Marker, 50, kit.Listing[*model.KMSAlias]{
-		Name: "ListAliases" + of, Rows: store.KMSAliases.Prefix(c, "id", envelope.AliasID(c.Account, c.Region, "")),
+		Name: "ListAliases" + of, Rows: store.KMSAliases.Prefix(c, envelope.AliasID(c.Account, c.Region, "")),
 		Key:   func(x *model.KMSAlias) string { return x.ID },
 		Match: func(x *model.KMSAlias) bool { return of == "" || x.Key == of },
 	})

@@ -37,7 +37,7 @@ func (a *API) createGrant(c *action.Call, in *kms.CreateGrantRequest) (*kms.Crea
 	}
 	if row.Name != "" { // the same again makes no second one
 		same := func(a, b string) bool { return iam.ShowPrincipal(c, a) == iam.ShowPrincipal(c, b) }
-		for g := range store.KMSGrants.By(c, "key", k.ID) {
+		for g := range store.KMSGrantsByKey.All(c, k.ID) {
 			if g.Name == row.Name && same(g.Grantee, row.Grantee) && same(g.Retiring, row.Retiring) &&
 				slices.Equal(g.Operations, row.Operations) && maps.Equal(g.Equals, row.Equals) && maps.Equal(g.Subset, row.Subset) {
 				return &kms.CreateGrantResponse{GrantId: &g.ID, GrantToken: &g.ID}, nil
@@ -82,7 +82,7 @@ func (a *API) listGrants(c *action.Call, in *kms.ListGrantsRequest) (*kms.ListGr
 	if err != nil {
 		return nil, err
 	}
-	return grants(c, "ListGrants"+k.ID, in.Limit, in.Marker, store.KMSGrants.By(c, "key", k.ID), func(g *model.KMSGrant) bool {
+	return grants(c, "ListGrants"+k.ID, in.Limit, in.Marker, store.KMSGrantsByKey.All(c, k.ID), func(g *model.KMSGrant) bool {
 		return (in.GrantId == nil || g.ID == *in.GrantId) && (in.GranteePrincipal == nil || iam.ShowPrincipal(c, g.Grantee) == *in.GranteePrincipal)
 	})
 }

@@ -27,7 +27,7 @@ func (a *API) createKey(c *action.Call, in *kms.CreateKeyRequest) (*kms.CreateKe
 	if err := unsupported(in); err != nil {
 		return nil, err
 	}
-	if n := store.KMSKeys.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxKeys {
+	if n := store.KMSKeysByOwner.Count(c, store.Key(c.Account, c.Region)); n >= maxKeys {
 		return nil, apierr.New("LimitExceededException", "The account already has %d keys in this region, the maximum allowed.", n)
 	}
 	row := model.KMSKey{ID: envelope.NewKeyID(), Owned: c.Owner(), Description: ptr.Val(in.Description), Policy: envelope.DefaultPolicy(c.Account)}
@@ -113,7 +113,7 @@ func (a *API) describeKey(c *action.Call, in *kms.DescribeKeyRequest) (*kms.Desc
 
 func (a *API) listKeys(c *action.Call, in *kms.ListKeysRequest) (*kms.ListKeysResponse, error) {
 	rows, next, more, err := page(c, in.Limit, in.Marker, 100, kit.Listing[*model.KMSKey]{
-		Name: "ListKeys", Rows: store.KMSKeys.By(c, "owner", store.Key(c.Account, c.Region)), Key: func(k *model.KMSKey) string { return k.ID },
+		Name: "ListKeys", Rows: store.KMSKeysByOwner.All(c, store.Key(c.Account, c.Region)), Key: func(k *model.KMSKey) string { return k.ID },
 	})
 	keys := kit.Map(rows, func(k *model.KMSKey) *kms.KeyListEntry { return &kms.KeyListEntry{KeyId: &k.ID, KeyArn: new(k.ARN())} })
 	return &kms.ListKeysResponse{Keys: keys, NextMarker: next, Truncated: more}, err

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -53,7 +54,7 @@ func (a *api) requireKey(c *action.Call, g *model.LogGroup, key, operation strin
 
 // setKey makes a KMS key encrypt the future events of a group, which the caller then stores.
 func (a *api) setKey(c *action.Call, g *model.LogGroup, key string) error {
-	if !c.Knows(9) {
+	if !c.Knows(schema.LogGroupOptions) {
 		return store.ErrUpgrading
 	}
 	k := envelope.Find(c, c.Account, c.Region, key)

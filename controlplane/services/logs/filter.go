@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -39,7 +40,7 @@ func withFilter(c *action.Call, group *string, name, text string) (*model.LogGro
 	if !filterName.matches(name) {
 		return nil, invalid("A filter name can be at most 512 characters long and cannot contain : or *.")
 	}
-	if !c.Knows(5) {
+	if !c.Knows(schema.LogFilters) {
 		return nil, store.ErrUpgrading
 	}
 	return g, nil
@@ -96,7 +97,7 @@ func deleteMetricFilter(c *action.Call, in *logs.DeleteMetricFilterRequest) (*lo
 }
 
 func describeMetricFilters(c *action.Call, in *logs.DescribeMetricFiltersRequest) (*logs.DescribeMetricFiltersResponse, error) {
-	groups := store.LogGroups.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	groups := store.LogGroupsByName.Prefix(c, store.Key(c.Account, c.Region, ""))
 	if in.LogGroupName != nil {
 		g, err := groupNamed(c, in.LogGroupName)
 		if err != nil {

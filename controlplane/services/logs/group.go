@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/logs"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -40,7 +41,7 @@ func (p namePattern) matches(name string) bool {
 
 // groupNamed returns a copy of the caller's group, by the first of some names or ARNs that is given.
 func groupNamed(c *action.Call, names ...*string) (*model.LogGroup, error) {
-	if g := store.LogGroups.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, ptr.Val(cmp.Or(names...))))); g != nil {
+	if g := store.LogGroupsByName.First(c, store.Key(c.Account, c.Region, nameIn(c, ptr.Val(cmp.Or(names...))))); g != nil {
 		return new(*g), nil
 	}
 	return nil, apierr.New("ResourceNotFoundException", "The specified log group does not exist.")
@@ -51,7 +52,7 @@ func streamNamed(c *action.Call, name string, group ...*string) (*model.LogGroup
 	if err != nil {
 		return nil, nil, err
 	}
-	if s := store.LogStreams.First(c, "name", store.Key(g.ID, name)); s != nil {
+	if s := store.LogStreamsByName.First(c, store.Key(g.ID, name)); s != nil {
 		return g, s, nil
 	}
 	return nil, nil, apierr.New("ResourceNotFoundException", "The specified log stream does not exist.")
@@ -63,7 +64,7 @@ func (a *api) createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs
 		return nil, invalid("A log group name must consist of up to 512 letters, digits and the characters - . _ / #.")
 	case g != nil:
 		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log group already exists")
-	case store.LogGroups.Count(c, "name", store.Key(c.Account, c.Region, "")) >= maxGroups:
+	case store.LogGroupsByName.Count(c, store.Key(c.Account, c.Region, "")) >= maxGroups:
 		return nil, apierr.New("LimitExceededException", "The account already has %d log groups, the maximum allowed.", maxGroups)
 	}
 	tags, err := tagRule.Add(nil, in.RequestTags())
@@ -74,7 +75,7 @@ func (a *api) createGroup(c *action.Call, in *logs.CreateLogGroupRequest) (*logs
 		ID: rand.Text(), Owned: c.Owner(), Name: *in.LogGroupName, Created: c.Now(), Tags: tags,
 		InfrequentAccess: ptr.Val(in.LogGroupClass) == classInfrequent, Protected: ptr.Val(in.DeletionProtectionEnabled),
 	}
-	if (g.InfrequentAccess || g.Protected) && !c.Knows(9) {
+	if (g.InfrequentAccess || g.Protected) && !c.Knows(schema.LogGroupOptions) {
 		return nil, store.ErrUpgrading
 	}
 	if key := ptr.Val(in.KmsKeyId); key != "" {
@@ -99,7 +100,7 @@ func putDeletionProtection(c *action.Call, in *logs.PutLogGroupDeletionProtectio
 	if err != nil {
 		return nil, err
 	}
-	if g.Protected = *in.DeletionProtectionEnabled; g.Protected && !c.Knows(9) {
+	if g.Protected = *in.DeletionProtectionEnabled; g.Protected && !c.Knows(schema.LogGroupOptions) {
 		return nil, store.ErrUpgrading
 	}
 	return nil, store.LogGroups.Put(c.Tx, g)
@@ -163,7 +164,7 @@ func listGroupTags(c *action.Call, in *logs.ListTagsLogGroupRequest) (*logs.List
 
 // streamsOf returns those of a group whose names begin with a text, by name.
 func streamsOf(c *action.Call, g *model.LogGroup, prefix string) []*model.LogStream {
-	return slices.Collect(store.LogStreams.Prefix(c, "name", store.Key(g.ID, prefix)))
+	return slices.Collect(store.LogStreamsByName.Prefix(c, store.Key(g.ID, prefix)))
 }
 
 func deleteGroup(c *action.Call, in *logs.DeleteLogGroupRequest) (*logs.DeleteLogGroupResult, error) {
@@ -189,7 +190,7 @@ func (a *api) describeGroups(c *action.Call, in *logs.DescribeLogGroupsRequest) 
 	}
 	prefix := store.Key(c.Account, c.Region, ptr.Val(in.LogGroupNamePrefix))
 	rows, next, err := kit.Page(c, pager, in.Limit, in.NextToken, kit.Listing[*model.LogGroup]{
-		Name: prefix, Rows: store.LogGroups.Prefix(c, "name", prefix), Key: func(g *model.LogGroup) string { return g.Name },
+		Name: prefix, Rows: store.LogGroupsByName.Prefix(c, prefix), Key: func(g *model.LogGroup) string { return g.Name },
 		Match: func(g *model.LogGroup) bool {
 			return strings.Contains(g.Name, ptr.Val(in.LogGroupNamePattern)) && (len(names) == 0 || slices.Contains(names, g.Name)) &&
 				ptr.Or(in.LogGroupClass, classOf(g)) == classOf(g)
@@ -220,9 +221,9 @@ func createStream(c *action.Call, in *logs.CreateLogStreamRequest) (*logs.Create
 		return nil, err
 	case !streamName.matches(*in.LogStreamName):
 		return nil, invalid("A log stream name can be at most 512 characters long and cannot contain : or *.")
-	case store.LogStreams.Has(c, "name", store.Key(g.ID, *in.LogStreamName)):
+	case store.LogStreamsByName.Has(c, store.Key(g.ID, *in.LogStreamName)):
 		return nil, apierr.New("ResourceAlreadyExistsException", "The specified log stream already exists")
-	case store.LogStreams.Count(c, "name", store.Key(g.ID, "")) >= maxStreams:
+	case store.LogStreamsByName.Count(c, store.Key(g.ID, "")) >= maxStreams:
 		return nil, apierr.New("LimitExceededException", "The log group already has %d streams, the maximum allowed. Delete old streams.", maxStreams)
 	default:
 		return nil, store.LogStreams.Put(c.Tx, &model.LogStream{ID: rand.Text(), Group: g.ID, Account: g.Account, Name: *in.LogStreamName, Created: c.Now()})

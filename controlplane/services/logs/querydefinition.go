@@ -40,7 +40,7 @@ func putQueryDefinition(c *action.Call, in *logs.PutQueryDefinitionRequest) (*lo
 		if err := checkQueryDefinition(c, q.ID); err != nil {
 			return nil, err
 		}
-	case store.QueryDefinitions.Count(c, "owner", store.Key(c.Account, c.Region)) >= maxQueryDefinitions:
+	case store.QueryDefinitionsByOwner.Count(c, store.Key(c.Account, c.Region)) >= maxQueryDefinitions:
 		return nil, apierr.New("LimitExceededException", "The account already has %d query definitions, the maximum allowed.", maxQueryDefinitions)
 	}
 	return &logs.PutQueryDefinitionResponse{QueryDefinitionId: &q.ID}, store.QueryDefinitions.Put(c.Tx, q)
@@ -48,7 +48,7 @@ func putQueryDefinition(c *action.Call, in *logs.PutQueryDefinitionRequest) (*lo
 
 func describeQueryDefinitions(c *action.Call, in *logs.DescribeQueryDefinitionsRequest) (*logs.DescribeQueryDefinitionsResponse, error) {
 	key := func(q *model.QueryDefinition) string { return store.Key(q.Name, q.ID) }
-	all := slices.SortedFunc(store.QueryDefinitions.By(c, "owner", store.Key(c.Account, c.Region)),
+	all := slices.SortedFunc(store.QueryDefinitionsByOwner.All(c, store.Key(c.Account, c.Region)),
 		func(a, b *model.QueryDefinition) int { return strings.Compare(key(a), key(b)) })
 	sizes := kit.Pager{Max: maxQueryDefinitions, Invalid: pager.Invalid}
 	rows, next, err := kit.Page(c, sizes, in.MaxResults, in.NextToken, kit.Listing[*model.QueryDefinition]{

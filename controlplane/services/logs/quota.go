@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -31,7 +32,7 @@ type usage struct {
 // storageQuota returns the quota on an account's log events.
 func (w *Writer) storageQuota() quota.Quota {
 	return quota.Quota{
-		Name: "log-storage", Default: 20, AWS: "logs", Title: "Stored log events, in GiB", Capacity: true, Global: true, Since: 15,
+		Name: "log-storage", Default: 20, AWS: "logs", Title: "Stored log events, in GiB", Capacity: true, Global: true, Since: schema.AdoptedQuotas,
 		Used: func(r store.Reader, account, _ string) (int, bool) {
 			used, known := w.storedBytes(r, account, measureEvery)
 			return int((used + 1<<30 - 1) >> 30), known
@@ -57,7 +58,7 @@ func (w *Writer) admit(r store.Reader, g *model.LogGroup) error {
 // storedBytes returns the size of an account's groups. It starts a measurement if the last one is older than maxAge.
 func (w *Writer) storedBytes(r store.Reader, account string, maxAge time.Duration) (bytes int64, known bool) {
 	var groups []string
-	for g := range store.LogGroups.Prefix(r, "name", store.Key(account, "")) {
+	for g := range store.LogGroupsByName.Prefix(r, store.Key(account, "")) {
 		groups = append(groups, g.ID)
 	}
 	if len(groups) == 0 {

@@ -11,7 +11,7 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.LogGroups.Prefix(c, "name", store.Key(c.Account, c.Region, "")) {
+		for row := range store.LogGroupsByName.Prefix(c, store.Key(c.Account, c.Region, "")) {
 			all[c.ARN("logs", "log-group:"+row.Name)] = row.Tags
 		}
 	},

@@ -67,13 +67,13 @@ func eventsOf(s *model.LogStream, lines []model.LogEvent) []model.LogEvent {
 // group's KMS key cannot be used.
 func (w *Writer) Write(ctx context.Context, db store.DB, owner model.Owned, group, stream string, lines []model.LogEvent) error {
 	find := func(r store.Reader) (*model.LogGroup, *model.LogStream) {
-		g := store.LogGroups.First(r, "name", store.Key(owner.Account, owner.Region, group))
-		return g, store.LogStreams.First(r, "name", store.Key(ptr.Val(g).ID, stream))
+		g := store.LogGroupsByName.First(r, store.Key(owner.Account, owner.Region, group))
+		return g, store.LogStreamsByName.First(r, store.Key(ptr.Val(g).ID, stream))
 	}
 	g, s := find(db.Stale())
 	if g != nil && s == nil {
 		err := db.Update(ctx, store.Meta{Action: "logs:CreateLogStream"}, func(tx *store.Tx) error {
-			if g, s = find(tx); g == nil || s != nil || store.LogStreams.Count(tx, "name", store.Key(g.ID, "")) >= maxStreams ||
+			if g, s = find(tx); g == nil || s != nil || store.LogStreamsByName.Count(tx, store.Key(g.ID, "")) >= maxStreams ||
 				store.LogStreams.Bytes(tx, g.Account) >= maxStreamBytes {
 				return nil
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/rbin"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -145,7 +146,7 @@ func unlockDays(x *model.RetentionRule, l *rbin.LockConfiguration) (int, error) 
 }
 
 func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleResponse, error) {
-	if *in.ResourceType == model.RetainVolumes && !c.Knows(4) {
+	if *in.ResourceType == model.RetainVolumes && !c.Knows(schema.RetainedVolumes) {
 		return nil, store.ErrUpgrading
 	}
 	x := &model.RetentionRule{
@@ -164,7 +165,7 @@ func createRule(c *action.Call, in *rbin.CreateRuleRequest) (*rbin.CreateRuleRes
 			return nil, err
 		}
 	}
-	if n := store.RetentionRules.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxRules {
+	if n := store.RetentionRulesByOwner.Count(c, store.Key(c.Account, c.Region)); n >= maxRules {
 		return nil, apierr.WithStatus(http.StatusPaymentRequired, "ServiceQuotaExceededException",
 			"The account already has %d retention rules in this region, the maximum allowed.", n)
 	}
@@ -210,7 +211,7 @@ func getRule(c *action.Call, in *rbin.GetRuleRequest) (*rbin.GetRuleResponse, er
 func listRules(c *action.Call, in *rbin.ListRulesRequest) (*rbin.ListRulesResponse, error) {
 	of := kit.Map(in.ResourceTags, toPair)
 	rows, next, err := kit.Page(c, pager, in.MaxResults, in.NextToken, kit.Listing[*model.RetentionRule]{
-		Name: "ListRules", Rows: store.RetentionRules.By(c, "owner", store.Key(c.Account, c.Region)),
+		Name: "ListRules", Rows: store.RetentionRulesByOwner.All(c, store.Key(c.Account, c.Region)),
 		Key: func(x *model.RetentionRule) string { return x.ID },
 		Match: func(x *model.RetentionRule) bool {
 			state, _ := lockState(x, c.Now())

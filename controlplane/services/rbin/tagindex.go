@@ -11,7 +11,7 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.RetentionRules.By(c, "owner", store.Key(c.Account, c.Region)) {
+		for row := range store.RetentionRulesByOwner.All(c, store.Key(c.Account, c.Region)) {
 			all[ruleARN(c, row.ID)] = row.Tags
 		}
 	},

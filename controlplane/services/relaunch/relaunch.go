@@ -47,7 +47,7 @@ func Request(r store.Reader, i *model.Instance) *gen.RunInstancesRequest {
 		in.CpuOptions.CoreCount, in.CpuOptions.ThreadsPerCore = new(int64(i.CPU.Cores)), new(int64(i.CPU.Threads))
 	}
 
-	for k := range store.KeyPairs.By(r, "account", i.Account) { // without the key pair, the copied disk still has its public key
+	for k := range store.KeyPairsByAccount.All(r, i.Account) { // without the key pair, the copied disk still has its public key
 		if k.Region == i.Region && k.Name == i.KeyName {
 			in.KeyName = &i.KeyName
 		}

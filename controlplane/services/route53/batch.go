@@ -211,7 +211,7 @@ func (b *batch) setsOf(name, recordType string) []*model.RecordSet {
 }
 
 func setsOf(r store.Reader, zone, name, recordType string) []*model.RecordSet {
-	return slices.Collect(store.RecordSets.Prefix(r, "id", model.RecordSetID(zone, name, recordType, "")))
+	return slices.Collect(store.RecordSets.Prefix(r, model.RecordSetID(zone, name, recordType, "")))
 }
 
 // conflict says why a set cannot exist beside the other sets of its name.
@@ -225,7 +225,7 @@ func (b *batch) conflict(set *model.RecordSet) string {
 	if len(same) > maxSetsOfType {
 		return fmt.Sprintf("There can be at most %d RRSets of type %s with DNS name %s", maxSetsOfType, set.Type, name)
 	}
-	if set.Type == "CNAME" && len(slices.Collect(store.RecordSets.By(b.c, "name", store.Key(b.zone.ID, set.Name)))) > len(same) {
+	if set.Type == "CNAME" && len(slices.Collect(store.RecordSetsByName.All(b.c, store.Key(b.zone.ID, set.Name)))) > len(same) {
 		return fmt.Sprintf("RRSet of type CNAME with DNS name %s is not permitted as it conflicts with other records "+
 			"with the same DNS name in zone %s", name, zone)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// All accounts share one public name server, so a public zone claims its name and all names below it (ADR 202).
+// All accounts share one public name server, so a public zone claims its name and all names below it.
 
 // consentLabel begins the name of the TXT record with which a zone's owner lets another account's zone overlap it.
 const consentLabel = "_mica-account."
@@ -30,7 +30,7 @@ func (a *API) checkClaim(c *action.Call, name string) error {
 		return apierr.New("InvalidDomainName", "%s is a top-level domain or a public suffix. Choose a name below it.", showName(name))
 	case slices.ContainsFunc(reservedDomains, overlaps):
 		return apierr.New("InvalidDomainName", "%s is reserved by this cloud. Choose another name.", showName(name))
-	case store.HostedZones.Has(c, "public", model.ReversedName(name)):
+	case store.HostedZonesByPublic.Has(c, model.ReversedName(name)):
 		return apierr.New("ConflictingDomainExists",
 			"A public hosted zone named %s already exists in this cloud. A name can have only one, because all zones share the name servers.",
 			showName(name))
@@ -44,7 +44,7 @@ func (a *API) checkClaim(c *action.Call, name string) error {
 	if !granted && slices.ContainsFunc(operators, overlaps) {
 		return apierr.New("InvalidDomainName", "%s overlaps the names of this cloud, so only the operator's account can use it.", showName(name))
 	}
-	for child := range store.HostedZones.Prefix(c, "public", model.ReversedName(name)) {
+	for child := range store.HostedZonesByPublic.Prefix(c, model.ReversedName(name)) {
 		if child.Account == c.Account || consents(c, child, child.Name, c.Account) {
 			continue
 		}
@@ -72,7 +72,7 @@ func isPublicSuffix(name string) bool {
 func publicZoneAbove(r store.Reader, name string) *model.HostedZone {
 	labels := model.NameLabels(name)
 	for i := 1; i < len(labels); i++ {
-		if z := store.HostedZones.First(r, "public", model.ReversedName(strings.Join(labels[i:], "."))); z != nil {
+		if z := store.HostedZonesByPublic.First(r, model.ReversedName(strings.Join(labels[i:], "."))); z != nil {
 			return z
 		}
 	}

@@ -39,12 +39,12 @@ func countZonesOfSet(c *action.Call, set *model.DelegationSet) int {
 func (a *API) createDelegationSet(
 	c *action.Call, in *route53.CreateReusableDelegationSetRequest,
 ) (*route53.CreateReusableDelegationSetResponse, error) {
-	for other := range store.DelegationSets.By(c, "account", c.Account) {
+	for other := range store.DelegationSetsByAccount.All(c, c.Account) {
 		if other.CallerReference == *in.CallerReference {
 			return nil, apierr.New("DelegationSetAlreadyCreated", "A delegation set has already been created with the specified caller reference.")
 		}
 	}
-	if err := a.checkQuota(c, quotaDelegationSets, store.DelegationSets.Count(c, "account", c.Account)+1); err != nil {
+	if err := a.checkQuota(c, quotaDelegationSets, store.DelegationSetsByAccount.Count(c, c.Account)+1); err != nil {
 		return nil, err
 	}
 	set := &model.DelegationSet{ID: newID("N", 14), Account: c.Account, CallerReference: *in.CallerReference, NameServers: a.NameServers}
@@ -81,7 +81,7 @@ func getDelegationSet(c *action.Call, in *route53.GetReusableDelegationSetReques
 }
 
 func listDelegationSets(c *action.Call, in *route53.ListReusableDelegationSetsRequest) (*route53.ListReusableDelegationSetsResponse, error) {
-	p, err := takePage(in.MaxItems, hundred, store.DelegationSets.ByFrom(c, "account", c.Account, ptr.Val(in.Marker)), nil)
+	p, err := takePage(in.MaxItems, hundred, store.DelegationSetsByAccount.From(c, c.Account, ptr.Val(in.Marker)), nil)
 	return &route53.ListReusableDelegationSetsResponse{
 		DelegationSets: kit.Map(p.rows, toDelegationSet), Marker: in.Marker, IsTruncated: p.truncated(), MaxItems: &p.size,
 		NextMarker: p.marker(func(set *model.DelegationSet) string { return set.ID }),

@@ -20,7 +20,7 @@ func findings(_ context.Context, tx *store.Tx) (all []kit.Finding) {
 		if z.Private && len(z.VPCs) == 0 {
 			add("no VPC is associated, so nobody can resolve its names. Associate a VPC, or delete the zone.")
 		}
-		for set := range store.RecordSets.By(tx, "zone", z.ID) {
+		for set := range store.RecordSetsByZone.All(tx, z.ID) {
 			if set.IsAlias() && !hasTarget(tx, z, set) {
 				add("the %s is an alias to %s, which no longer exists. Change or delete the record.", describe(set), showName(set.Alias.Name))
 			}

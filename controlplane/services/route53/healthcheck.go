@@ -191,14 +191,14 @@ func (a *API) createCheck(c *action.Call, in *route53.CreateHealthCheckRequest) 
 	if err := cmp.Or(validateCheck(c, h), checkAlarm(c, h)); err != nil {
 		return nil, err
 	}
-	if first := store.DNSHealthChecks.First(c, "reference", store.Key(c.Account, *in.CallerReference)); first != nil {
+	if first := store.DNSHealthChecksByReference.First(c, store.Key(c.Account, *in.CallerReference)); first != nil {
 		if !reflect.DeepEqual(toCheck(first).HealthCheckConfig, toCheck(h).HealthCheckConfig) {
 			return nil, apierr.WithStatus(http.StatusConflict, "HealthCheckAlreadyExists",
 				"A different health check has already been created with the specified caller reference.")
 		}
 		return &route53.CreateHealthCheckResponse{HealthCheck: toCheck(first), Location: location(kindCheck, first.ID)}, nil
 	}
-	if err := a.checkQuota(c, quotaChecks, store.DNSHealthChecks.Count(c, "account", c.Account)+1); err != nil {
+	if err := a.checkQuota(c, quotaChecks, store.DNSHealthChecksByAccount.Count(c, c.Account)+1); err != nil {
 		return nil, err
 	}
 	h.ID, h.Account, h.CallerReference, h.Version, h.Created = ids.UUID(), c.Account, *in.CallerReference, 1, c.Now()
@@ -215,7 +215,7 @@ func getCheck(c *action.Call, in *route53.GetHealthCheckRequest) (*route53.GetHe
 }
 
 func listChecks(c *action.Call, in *route53.ListHealthChecksRequest) (*route53.ListHealthChecksResponse, error) {
-	p, err := takePage(in.MaxItems, pageSizes{100, 1000}, store.DNSHealthChecks.ByFrom(c, "account", c.Account, ptr.Val(in.Marker)), nil)
+	p, err := takePage(in.MaxItems, pageSizes{100, 1000}, store.DNSHealthChecksByAccount.From(c, c.Account, ptr.Val(in.Marker)), nil)
 	return &route53.ListHealthChecksResponse{
 		HealthChecks: kit.Map(p.rows, toCheck), Marker: in.Marker, IsTruncated: p.truncated(), MaxItems: &p.size,
 		NextMarker: p.marker(func(h *model.DNSHealthCheck) string { return h.ID }),
@@ -223,7 +223,7 @@ func listChecks(c *action.Call, in *route53.ListHealthChecksRequest) (*route53.L
 }
 
 func countChecks(c *action.Call, _ *route53.GetHealthCheckCountRequest) (*route53.GetHealthCheckCountResponse, error) {
-	return &route53.GetHealthCheckCountResponse{HealthCheckCount: new(int64(store.DNSHealthChecks.Count(c, "account", c.Account)))}, nil
+	return &route53.GetHealthCheckCountResponse{HealthCheckCount: new(int64(store.DNSHealthChecksByAccount.Count(c, c.Account)))}, nil
 }
 
 func updateCheck(c *action.Call, in *route53.UpdateHealthCheckRequest) (*route53.UpdateHealthCheckResponse, error) {
@@ -284,7 +284,7 @@ func deleteCheck(c *action.Call, in *route53.DeleteHealthCheckRequest) (*route53
 	if err != nil {
 		return nil, err
 	}
-	if parent := store.DNSHealthChecks.First(c, "child", h.ID); parent != nil {
+	if parent := store.DNSHealthChecksByChild.First(c, h.ID); parent != nil {
 		return nil, apierr.New("HealthCheckInUse", "The health check %s is still referenced from parent health check %s.", h.ID, parent.ID)
 	}
 	if store.DNSHealth.Get(c, h.ID) != nil {

@@ -73,19 +73,19 @@ func (a *API) checkRecordQuotas(c *action.Call, z *model.HostedZone) error {
 		return err
 	}
 	all := 0
-	for z := range store.HostedZones.By(c, "account", c.Account) {
+	for z := range store.HostedZonesByAccount.All(c, c.Account) {
 		all += countRecordSets(c, z.ID)
 	}
 	return a.checkQuota(c, quotaRecords, all)
 }
 
 func (a *API) getAccountLimit(c *action.Call, in *route53.GetAccountLimitRequest) (*route53.GetAccountLimitResponse, error) {
-	q, count := quotaZones, store.HostedZones.Count(c, "account", c.Account)
+	q, count := quotaZones, store.HostedZonesByAccount.Count(c, c.Account)
 	switch *in.Type {
 	case "MAX_HEALTH_CHECKS_BY_OWNER":
-		q, count = quotaChecks, store.DNSHealthChecks.Count(c, "account", c.Account)
+		q, count = quotaChecks, store.DNSHealthChecksByAccount.Count(c, c.Account)
 	case "MAX_REUSABLE_DELEGATION_SETS_BY_OWNER":
-		q, count = quotaDelegationSets, store.DelegationSets.Count(c, "account", c.Account)
+		q, count = quotaDelegationSets, store.DelegationSetsByAccount.Count(c, c.Account)
 	}
 	limit := &route53.AccountLimit{Type: in.Type, Value: new(int64(a.limit(c, c.Account, q)))}
 	return &route53.GetAccountLimitResponse{Limit: limit, Count: new(int64(count))}, nil

@@ -167,7 +167,7 @@ func listRecordSets(c *action.Call, in *route53.ListResourceRecordSetsRequest) (
 	if err != nil {
 		return nil, invalid("%s", fatal(err, text))
 	}
-	rows := store.RecordSets.ByFrom(c, "zone", z.ID, model.RecordSetID(z.ID, name, recordType, identifier))
+	rows := store.RecordSetsByZone.From(c, z.ID, model.RecordSetID(z.ID, name, recordType, identifier))
 	p, err := takePage(in.MaxItems, pageSizes{300, 300}, rows, nil)
 	out := &route53.ListResourceRecordSetsResponse{ResourceRecordSets: kit.Map(p.rows, toRecordSet), IsTruncated: p.truncated(), MaxItems: &p.size}
 	if p.next != nil {

@@ -309,7 +309,7 @@ func TestOldChangesAreForgotten(t *testing.T) {
 		last = c.Do(changeSets, set("UPSERT a.example.org A", "10.0.0.1")).Get("ChangeInfo.Id")
 	}
 	c.Do(`GetChange {"Id":%q}`, last)
-	if n := store.ZoneChanges.Count(c.DB.Stale(), "age", ""); n != 1000 {
+	if n := store.ZoneChangesByAge.Count(c.DB.Stale(), ""); n != 1000 {
 		t.Errorf("%d changes are kept", n)
 	}
 }

@@ -11,10 +11,10 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.HostedZones.By(c, "account", c.Account) {
+		for row := range store.HostedZonesByAccount.All(c, c.Account) {
 			all[arnOf(kindZone, row.ID)] = row.Tags
 		}
-		for row := range store.DNSHealthChecks.By(c, "account", c.Account) {
+		for row := range store.DNSHealthChecksByAccount.All(c, c.Account) {
 			all[arnOf(kindCheck, row.ID)] = row.Tags
 		}
 	},

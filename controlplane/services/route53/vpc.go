@@ -66,7 +66,7 @@ func (a *API) addVPC(c *action.Call, z *model.HostedZone, in *route53.VPC) error
 	if !ownsVPC(c, v) {
 		return errInvalidVPC(v)
 	}
-	for other := range store.HostedZones.By(c, "vpc", v.ID) {
+	for other := range store.HostedZonesByVPC.All(c, v.ID) {
 		if other.Name == z.Name {
 			return apierr.New("ConflictingDomainExists", "The VPC %s in region %s has already been associated with the hosted zone %s "+
 				"with the same domain name.", v.ID, v.Region, other.ID)
@@ -133,7 +133,7 @@ func listZonesByVPC(c *action.Call, in *route53.ListHostedZonesByVPCRequest) (*r
 		return nil, apierr.WithStatus(http.StatusForbidden, "AccessDenied",
 			"The VPC %s in region %s does not exist, or is not owned by you.", apierr.Clip(*in.VPCId), *in.VPCRegion)
 	}
-	p, err := takePage(in.MaxItems, hundred, store.HostedZones.ByFrom(c, "vpc", *in.VPCId, ptr.Val(in.NextToken)), nil)
+	p, err := takePage(in.MaxItems, hundred, store.HostedZonesByVPC.From(c, *in.VPCId, ptr.Val(in.NextToken)), nil)
 	zones := kit.Map(p.rows, func(z *model.HostedZone) *route53.HostedZoneSummary {
 		return &route53.HostedZoneSummary{HostedZoneId: &z.ID, Name: new(showName(z.Name)), Owner: &route53.HostedZoneOwner{OwningAccount: &z.Account}}
 	})

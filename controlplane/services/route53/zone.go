@@ -45,7 +45,7 @@ func findZone(c *action.Call, id string) (*model.HostedZone, error) {
 func zoneID(z *model.HostedZone) string { return z.ID }
 
 func countRecordSets(r store.Reader, zone string) int {
-	return store.RecordSets.Count(r, "name", store.Key(zone, ""))
+	return store.RecordSetsByName.Count(r, store.Key(zone, ""))
 }
 
 func toZone(r store.Reader, z *model.HostedZone) *route53.HostedZone {
@@ -92,11 +92,11 @@ func (a *API) createZone(c *action.Call, in *route53.CreateHostedZoneRequest) (_
 	if z.Name, err = parseZoneName(*in.Name); err != nil {
 		return nil, err
 	}
-	if store.HostedZones.Has(c, "reference", store.Key(c.Account, z.CallerReference)) {
+	if store.HostedZonesByReference.Has(c, store.Key(c.Account, z.CallerReference)) {
 		return nil, apierr.WithStatus(http.StatusConflict, "HostedZoneAlreadyExists",
 			"A hosted zone has already been created with the specified caller reference.")
 	}
-	if err := a.checkQuota(c, quotaZones, store.HostedZones.Count(c, "account", c.Account)+1); err != nil {
+	if err := a.checkQuota(c, quotaZones, store.HostedZonesByAccount.Count(c, c.Account)+1); err != nil {
 		return nil, err
 	}
 	switch set := ptr.Val(in.DelegationSetId); {
@@ -137,7 +137,7 @@ func (a *API) makePublic(c *action.Call, z *model.HostedZone, delegationSet stri
 }
 
 func countZonesWhere(c *action.Call, match func(*model.HostedZone) bool) (n int) {
-	for z := range store.HostedZones.By(c, "account", c.Account) {
+	for z := range store.HostedZonesByAccount.All(c, c.Account) {
 		if match(z) {
 			n++
 		}
@@ -183,7 +183,7 @@ func listZones(c *action.Call, in *route53.ListHostedZonesRequest) (*route53.Lis
 			return nil, err
 		}
 	}
-	rows := store.HostedZones.ByFrom(c, "account", c.Account, bareID(kindZone, ptr.Val(in.Marker)))
+	rows := store.HostedZonesByAccount.From(c, c.Account, bareID(kindZone, ptr.Val(in.Marker)))
 	p, err := takePage(in.MaxItems, hundred, rows, func(z *model.HostedZone) bool {
 		return (set == "" || z.DelegationSet == set) && (in.HostedZoneType == nil || z.Private)
 	})
@@ -203,7 +203,7 @@ func listZonesByName(c *action.Call, in *route53.ListHostedZonesByNameRequest) (
 	} else if ptr.Val(in.HostedZoneId) != "" {
 		return nil, invalid("HostedZoneId can be specified only together with DNSName.")
 	}
-	p, err := takePage(in.MaxItems, hundred, store.HostedZones.Range(c, "name", store.Key(c.Account, ""), from), nil)
+	p, err := takePage(in.MaxItems, hundred, store.HostedZonesByName.Range(c, store.Key(c.Account, ""), from), nil)
 	return &route53.ListHostedZonesByNameResponse{
 		HostedZones: toZones(c, p.rows), DNSName: in.DNSName, HostedZoneId: in.HostedZoneId, IsTruncated: p.truncated(), MaxItems: &p.size,
 		NextDNSName: p.marker(func(z *model.HostedZone) string { return showName(z.Name) }), NextHostedZoneId: p.marker(zoneID),
@@ -211,7 +211,7 @@ func listZonesByName(c *action.Call, in *route53.ListHostedZonesByNameRequest) (
 }
 
 func countZones(c *action.Call, _ *route53.GetHostedZoneCountRequest) (*route53.GetHostedZoneCountResponse, error) {
-	return &route53.GetHostedZoneCountResponse{HostedZoneCount: new(int64(store.HostedZones.Count(c, "account", c.Account)))}, nil
+	return &route53.GetHostedZoneCountResponse{HostedZoneCount: new(int64(store.HostedZonesByAccount.Count(c, c.Account)))}, nil
 }
 
 func updateComment(c *action.Call, in *route53.UpdateHostedZoneCommentRequest) (*route53.UpdateHostedZoneCommentResponse, error) {
@@ -238,7 +238,7 @@ func deleteZone(c *action.Call, in *route53.DeleteHostedZoneRequest) (*route53.D
 		return nil, apierr.New("HostedZoneNotEmpty",
 			"The specified hosted zone contains non-required resource record sets and so cannot be deleted.")
 	}
-	for set := range store.RecordSets.By(c, "zone", z.ID) {
+	for set := range store.RecordSetsByZone.All(c, z.ID) {
 		if err := store.RecordSets.Delete(c.Tx, set.ID); err != nil {
 			return nil, err
 		}
@@ -279,8 +279,8 @@ func commitZone(c *action.Call, z *model.HostedZone, comment string) (*route53.C
 
 func recordChange(c *action.Call, z *model.HostedZone, comment string) (*route53.ChangeInfo, error) {
 	own := store.Key(c.Account, "")
-	for oldest := range store.ZoneChanges.Prefix(c, "age", own) {
-		if store.ZoneChanges.Count(c, "age", own) < keptChanges {
+	for oldest := range store.ZoneChangesByAge.Prefix(c, own) {
+		if store.ZoneChangesByAge.Count(c, own) < keptChanges {
 			break
 		}
 		if err := store.ZoneChanges.Delete(c.Tx, oldest.ID); err != nil {

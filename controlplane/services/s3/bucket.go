@@ -73,7 +73,7 @@ func (a *API) newBucket(c *action.Call, in *s3.CreateBucketRequest) (b *model.Bu
 	} else if old != nil {
 		return nil, errNameTaken
 	}
-	if limit := a.limits.Of(c, c.Account, a.regions[0], &quotaBuckets); store.Buckets.Count(c, "account", c.Account) >= limit {
+	if limit := a.limits.Of(c, c.Account, a.regions[0], &quotaBuckets); store.BucketsByAccount.Count(c, c.Account) >= limit {
 		return nil, apierr.New("TooManyBuckets", "The account has reached its quota of %d buckets.", limit)
 	}
 	return b, nil
@@ -154,7 +154,7 @@ func getLocation(c *action.Call, in *s3.GetBucketLocationRequest) (*s3.GetBucket
 func listBuckets(c *action.Call, in *s3.ListBucketsRequest) (*s3.ListBucketsOutput, error) {
 	pager := kit.Pager{Max: 10_000, Invalid: "InvalidArgument"}
 	rows, next, err := kit.Page(c, pager, in.MaxBuckets, ptr.NonZero(ptr.Val(in.ContinuationToken)), kit.Listing[*model.Bucket]{
-		Name: "ListBuckets", Rows: store.Buckets.By(c, "account", c.Account), Key: func(b *model.Bucket) string { return b.Name },
+		Name: "ListBuckets", Rows: store.BucketsByAccount.All(c, c.Account), Key: func(b *model.Bucket) string { return b.Name },
 		Match: func(b *model.Bucket) bool {
 			return strings.HasPrefix(b.Name, ptr.Val(in.Prefix)) && ptr.Or(in.BucketRegion, b.Region) == b.Region
 		},

@@ -11,8 +11,8 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
@@ -40,7 +40,7 @@ func (a *API) sizeLoop() reconcile.Loop {
 }
 
 func (a *API) measure(ctx context.Context, db store.DB, name string, _ time.Time) (_ time.Duration, err error) {
-	if !db.Stale().Knows(ledger.Schema) {
+	if !db.Stale().Knows(schema.Usage) {
 		return 0, nil
 	}
 	var size int64

@@ -63,7 +63,7 @@ func deleteTags(c *action.Call, in *s3.DeleteBucketTaggingRequest) (*s3.DeleteBu
 // tagIndex connects buckets to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for b := range store.Buckets.By(c, "account", c.Account) {
+		for b := range store.BucketsByAccount.All(c, c.Account) {
 			if b.Region == c.Region {
 				all[b.ARN()] = b.Tags
 			}

@@ -28,7 +28,7 @@ func TestValuesAreEncryptedWithTheKey(t *testing.T) {
 	user := c.User(kit.AllowAll("secretsmanager:*"))
 	user.Do(get)
 	useOwnKey(c)
-	stored, encode := store.SecretVersions.First(c.DB.Stale(), "secret", c.Vars["arn"]), base64.StdEncoding.EncodeToString
+	stored, encode := store.SecretVersionsBySecret.First(c.DB.Stale(), c.Vars["arn"]), base64.StdEncoding.EncodeToString
 	c.Do(`kms:Decrypt {"KeyId":"$key","CiphertextBlob":%q,"EncryptionContext":{"SecretARN":"$arn","SecretVersionId":"$v1"}}`, encode(stored.Ciphertext)).
 		Want("Plaintext", encode([]byte("open sesame")))
 	user.Denied(get)

@@ -71,7 +71,7 @@ var purgeLoop = reconcile.Loop{
 }
 
 func firstExpired(r store.Reader, now time.Time) (expired *model.Secret) {
-	for s := range store.Secrets.Prefix(r, "purge", "") {
+	for s := range store.SecretsByPurge.Prefix(r, "") {
 		if !now.Before(s.Purge) {
 			expired = s
 		}

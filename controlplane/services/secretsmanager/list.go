@@ -23,7 +23,7 @@ func pager(size int64) kit.Pager {
 }
 
 func ownSecrets(c *action.Call) iter.Seq[*model.Secret] {
-	return store.Secrets.Prefix(c, "name", store.Key(c.Account, c.Region, ""))
+	return store.SecretsByName.Prefix(c, store.Key(c.Account, c.Region, ""))
 }
 
 func listSecrets(c *action.Call, in *sm.ListSecretsRequest) (*sm.ListSecretsResponse, error) {

@@ -37,7 +37,7 @@ func nameIn(c *action.Call, id string) string {
 func find(c *action.Call, id string) (*model.Secret, error) {
 	s := store.Secrets.Get(c, id)
 	if s == nil || s.Region != c.Region || s.Account != c.Account && s.Policy == "" {
-		s = store.Secrets.First(c, "name", store.Key(c.Account, c.Region, nameIn(c, id)))
+		s = store.SecretsByName.First(c, store.Key(c.Account, c.Region, nameIn(c, id)))
 	}
 	if s == nil {
 		return nil, errNotFound
@@ -73,7 +73,7 @@ func (a *api) createSecret(c *action.Call, in *sm.CreateSecretRequest) (*sm.Crea
 	if s, err := find(c, *in.Name); err == nil {
 		return a.repeatCreate(c, s, in.ClientRequestToken, content)
 	}
-	if limit := a.limits.Of(c, c.Account, c.Region, &quotaSecrets); store.Secrets.Count(c, "name", store.Key(c.Account, c.Region, "")) >= limit {
+	if limit := a.limits.Of(c, c.Account, c.Region, &quotaSecrets); store.SecretsByName.Count(c, store.Key(c.Account, c.Region, "")) >= limit {
 		return nil, apierr.New(quotaSecrets.Error, "You can have at most %d secrets in this region, including those that are scheduled for deletion. "+
 			"Delete a secret, or request an increase of the quota %s.", limit, quotaSecrets.Name)
 	}

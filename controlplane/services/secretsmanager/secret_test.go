@@ -56,7 +56,7 @@ func TestRecoveryWindow(t *testing.T) {
 	after := func(days, wantVersions int) {
 		t.Helper()
 		_, err := loop.Do(t.Context(), c.DB, "all", time.Now().AddDate(0, 0, days))
-		if got := store.SecretVersions.Count(c.DB.Stale(), "secret", ""); err != nil || got != wantVersions {
+		if got := store.SecretVersionsBySecret.Count(c.DB.Stale(), ""); err != nil || got != wantVersions {
 			t.Fatalf("after %d days: %d versions, want %d (error: %v)", days, got, wantVersions, err)
 		}
 	}

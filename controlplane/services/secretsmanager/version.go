@@ -92,7 +92,7 @@ func dropOldestVersion(c *action.Call, s *model.Secret) error {
 
 // versionsOf returns a secret's versions, oldest first.
 func versionsOf(r store.Reader, s *model.Secret) []*model.SecretVersion {
-	return slices.SortedStableFunc(store.SecretVersions.By(r, "secret", s.ID), func(x, y *model.SecretVersion) int {
+	return slices.SortedStableFunc(store.SecretVersionsBySecret.All(r, s.ID), func(x, y *model.SecretVersion) int {
 		return x.Created.Compare(y.Created)
 	})
 }

@@ -67,7 +67,7 @@ type history struct {
 func (a *API) requests(c *action.Call, h history) ([]*servicequotas.RequestedServiceQuotaChange, *string, error) {
 	is := func(want *string, have string) bool { return ptr.Or(want, have) == have }
 	rows, next, err := kit.Page(c, pager, h.size, h.token, kit.Listing[*model.QuotaRequest]{
-		Name: h.name, Rows: store.QuotaRequests.Prefix(c, "quota", store.Key(c.Account, c.Region, "")),
+		Name: h.name, Rows: store.QuotaRequestsByQuota.Prefix(c, store.Key(c.Account, c.Region, "")),
 		Key: func(r *model.QuotaRequest) string { return store.Key(r.Name, r.ID) }, // the order of the index
 		Match: func(r *model.QuotaRequest) bool {
 			q := a.limits.Named(r.Name)

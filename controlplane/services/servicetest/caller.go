@@ -60,7 +60,7 @@ func (c *Caller) Root(account, region string) *Caller {
 func (c *Caller) User(statements ...string) *Caller {
 	c.t.Helper()
 	user := c.Root(c.who.Account, c.who.Region)
-	name := "user" + strconv.Itoa(store.Identities.Count(c.DB.Stale(), "name", ""))
+	name := "user" + strconv.Itoa(store.IdentitiesByName.Count(c.DB.Stale(), ""))
 	policy := `{"Version":"2012-10-17","Statement":[` + strings.Join(statements, ",") + `]}`
 	user.Do(`iam:CreateUser {"UserName":%q}`, name)
 	user.Do(`iam:PutUserPolicy {"UserName":%q,"PolicyName":"test","PolicyDocument":%q}`, name, policy)

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/bounded"
@@ -83,7 +84,7 @@ func addAlarmActions(to *alarm.Actions) {
 	})
 	to.Add("mica", alarm.Action{
 		Check: func(r store.Reader, _ *model.Alarm, arn string) error {
-			if !r.Knows(5) {
+			if !r.Knows(schema.Topics) {
 				return errors.New("alarms can use webhooks only after all servers in the cluster are upgraded")
 			}
 			return eventbus.CheckWebhook(arn)

@@ -131,7 +131,7 @@ func createTopic(c *action.Call, in *sns.CreateTopicInput) (_ *sns.CreateTopicRe
 		return nil, invalid("Topic already exists with different attributes or tags.")
 	case old != nil:
 		return out, nil
-	case store.Topics.Count(c, "owner", store.Key(c.Account, c.Region)) >= maxTopics:
+	case store.TopicsByOwner.Count(c, store.Key(c.Account, c.Region)) >= maxTopics:
 		return nil, apierr.WithStatus(403, "TopicLimitExceeded", "The account already has %d topics, the maximum allowed.", maxTopics)
 	}
 	return out, store.Topics.Put(c.Tx, t)
@@ -176,7 +176,7 @@ func deleteTopic(c *action.Call, in *sns.DeleteTopicInput) (*sns.DeleteTopicResu
 	if err != nil {
 		return nil, nil // deleting it again is no error
 	}
-	for s := range store.Subscriptions.By(c, "topic", t.ID) {
+	for s := range store.SubscriptionsByTopic.All(c, t.ID) {
 		if err := store.Subscriptions.Delete(c.Tx, s.ID); err != nil {
 			return nil, err
 		}
@@ -186,7 +186,7 @@ func deleteTopic(c *action.Call, in *sns.DeleteTopicInput) (*sns.DeleteTopicResu
 
 func listTopics(c *action.Call, in *sns.ListTopicsInput) (*sns.ListTopicsResponse, error) {
 	rows, next, err := kit.Page(c, pager, nil, in.NextToken, kit.Listing[*model.Topic]{
-		Name: "ListTopics", Rows: store.Topics.By(c, "owner", store.Key(c.Account, c.Region)), Key: func(t *model.Topic) string { return t.ID },
+		Name: "ListTopics", Rows: store.TopicsByOwner.All(c, store.Key(c.Account, c.Region)), Key: func(t *model.Topic) string { return t.ID },
 	})
 	topics := kit.Map(rows, func(t *model.Topic) *sns.Topic { return &sns.Topic{TopicArn: &t.ID} })
 	return &sns.ListTopicsResponse{Topics: topics, NextToken: next}, err
@@ -198,7 +198,7 @@ func topicAttributes(c *action.Call, in *sns.GetTopicAttributesInput) (*sns.GetT
 		return nil, err
 	}
 	confirmed := map[bool]int{}
-	for s := range store.Subscriptions.By(c, "topic", t.ID) {
+	for s := range store.SubscriptionsByTopic.All(c, t.ID) {
 		confirmed[s.Confirmed]++
 	}
 	out := map[string]string{

@@ -102,12 +102,12 @@ func TestMailNeedsConfirmation(t *testing.T) {
 	queued := func(want int) {
 		t.Helper()
 		c.Do(publish, `"Message":"m"`)
-		if n := store.Deliveries.Count(c.DB.Stale(), "account", servicetest.Account); n != want {
+		if n := store.DeliveriesByAccount.Count(c.DB.Stale(), servicetest.Account); n != want {
 			t.Errorf("%d deliveries are queued, want %d", n, want)
 		}
 	}
 	queued(1) // only the request to confirm
-	c.Do(`ConfirmSubscription {"TopicArn":"$topic","Token":%q}`, store.Subscriptions.First(c.DB.Stale(), "topic", c.Vars["topic"]).Token)
+	c.Do(`ConfirmSubscription {"TopicArn":"$topic","Token":%q}`, store.SubscriptionsByTopic.First(c.DB.Stale(), c.Vars["topic"]).Token)
 	queued(2)
 }
 

@@ -64,7 +64,7 @@ func (d api) subscribe(c *action.Call, in *sns.SubscribeInput) (*sns.SubscribeRe
 		}
 		return &sns.SubscribeResponse{SubscriptionArn: &s.ID}
 	}
-	others := slices.Collect(store.Subscriptions.By(c, "topic", t.ID))
+	others := slices.Collect(store.SubscriptionsByTopic.All(c, t.ID))
 	for _, o := range others {
 		if o.Protocol == s.Protocol && o.Endpoint == s.Endpoint {
 			if len(in.Attributes) > 0 && o.Raw != s.Raw {
@@ -102,7 +102,7 @@ func confirm(c *action.Call, in *sns.ConfirmSubscriptionInput) (*sns.ConfirmSubs
 	if err != nil {
 		return nil, err
 	}
-	for s := range store.Subscriptions.By(c, "topic", t.ID) {
+	for s := range store.SubscriptionsByTopic.All(c, t.ID) {
 		if s.Token != "" && !store.Closed(s.Token) && subtle.ConstantTimeCompare([]byte(s.Token), []byte(*in.Token)) == 1 {
 			next := *s
 			next.Confirmed = true
@@ -152,7 +152,7 @@ func listing(c *action.Call, of string, all iter.Seq[*model.Subscription], token
 }
 
 func listSubscriptions(c *action.Call, in *sns.ListSubscriptionsInput) (*sns.ListSubscriptionsResponse, error) {
-	all, next, err := listing(c, "ListSubscriptions", store.Subscriptions.By(c, "owner", store.Key(c.Account, c.Region)), in.NextToken)
+	all, next, err := listing(c, "ListSubscriptions", store.SubscriptionsByOwner.All(c, store.Key(c.Account, c.Region)), in.NextToken)
 	return &sns.ListSubscriptionsResponse{Subscriptions: all, NextToken: next}, err
 }
 
@@ -161,7 +161,7 @@ func listByTopic(c *action.Call, in *sns.ListSubscriptionsByTopicInput) (*sns.Li
 	if err != nil {
 		return nil, err
 	}
-	all, next, err := listing(c, t.ID, store.Subscriptions.By(c, "topic", t.ID), in.NextToken)
+	all, next, err := listing(c, t.ID, store.SubscriptionsByTopic.All(c, t.ID), in.NextToken)
 	return &sns.ListSubscriptionsByTopicResponse{Subscriptions: all, NextToken: next}, err
 }
 

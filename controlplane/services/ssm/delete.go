@@ -13,7 +13,7 @@ func remove(c *action.Call, reference string) (found bool, err error) {
 	if err != nil || selector != "" { // a version cannot be deleted
 		return false, nil
 	}
-	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {
+	for v := range store.ParameterVersions.Prefix(c, versions(p)) {
 		if err := store.ParameterVersions.Delete(c.Tx, v.ID); err != nil {
 			return false, err
 		}

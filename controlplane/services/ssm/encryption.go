@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/envelope"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -48,7 +49,7 @@ func (a *API) encrypt(c *action.Call, p *model.Parameter, v *model.ParameterVers
 	if v.KeyID = keyID; isDefaultKey(keyID) {
 		return nil
 	}
-	if !c.Knows(9) {
+	if !c.Knows(schema.ParameterKeys) {
 		return store.ErrUpgrading
 	}
 	k := envelope.Find(c, c.Account, c.Region, keyID)

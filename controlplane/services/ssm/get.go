@@ -170,7 +170,7 @@ func (a *API) getParameterHistory(c *action.Call, in *ssm.GetParameterHistoryReq
 		return nil, err
 	}
 	found, next, err := kit.Page(c, pager(50), in.MaxResults, in.NextToken, kit.Listing[*model.ParameterVersion]{
-		Name: "GetParameterHistory " + p.Name, Rows: store.ParameterVersions.Prefix(c, "id", versions(p)),
+		Name: "GetParameterHistory " + p.Name, Rows: store.ParameterVersions.Prefix(c, versions(p)),
 		Key: func(v *model.ParameterVersion) string { return v.ID },
 	})
 	out := &ssm.GetParameterHistoryResult{Parameters: []*ssm.ParameterHistory{}, NextToken: next}

@@ -27,7 +27,7 @@ func validLabel(l string) bool {
 
 // labelled returns the version of a parameter that has a label, or nil.
 func labelled(c *action.Call, p *model.Parameter, label string) *model.ParameterVersion {
-	for v := range store.ParameterVersions.Prefix(c, "id", versions(p)) {
+	for v := range store.ParameterVersions.Prefix(c, versions(p)) {
 		if slices.Contains(v.Labels, label) {
 			return v
 		}

@@ -28,7 +28,7 @@ var validFamily = regexp.MustCompile(`^[a-zA-Z0-9_.\-]+$`)
 func (a *API) published(c *action.Call, prefix string) iter.Seq[*ssm.Parameter] {
 	newest := map[string]*model.Image{}
 	for _, owner := range slices.Compact([]string{c.Account, cmp.Or(a.env.Operator, c.Account)}) {
-		for i := range store.Images.By(c, "account", owner) {
+		for i := range store.ImagesByAccount.All(c, owner) {
 			if i.State != "available" || !i.VisibleTo(c.Account, c.Region) {
 				continue
 			}

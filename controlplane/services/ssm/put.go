@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -40,7 +41,7 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 	case p == nil && in.Type == nil:
 		return nil, invalid("A parameter type is required when you create a parameter.")
 	case p == nil:
-		if n := store.Parameters.Count(c, "owner", store.Key(c.Account, c.Region)); n >= maxParameters {
+		if n := store.ParametersByOwner.Count(c, store.Key(c.Account, c.Region)); n >= maxParameters {
 			return nil, apierr.New("ParameterLimitExceeded",
 				"The account already has %d parameters in this region, the maximum allowed. Delete parameters that you no longer need.", n)
 		}
@@ -88,10 +89,10 @@ func (a *API) putParameter(c *action.Call, in *ssm.PutParameterRequest) (*ssm.Pu
 
 // recordType writes a parameter's type into its versions before the type changes. An earlier SecureString thus stays secret.
 func recordType(c *action.Call, p *model.Parameter) error {
-	if !c.Knows(9) {
+	if !c.Knows(schema.ParameterKeys) {
 		return store.ErrUpgrading
 	}
-	for _, v := range slices.Collect(store.ParameterVersions.Prefix(c, "id", versions(p))) {
+	for _, v := range slices.Collect(store.ParameterVersions.Prefix(c, versions(p))) {
 		if v.Type == "" {
 			next := *v
 			next.Type = p.Type
@@ -142,7 +143,7 @@ func newVersion(c *action.Call, in *ssm.PutParameterRequest, was *model.Paramete
 			return nil, invalid("The value %q is not the ID of an image that you can use, as the data type %s requires.", apierr.Clip(v.Value), dataImage)
 		}
 	case dataIntegration:
-		if !c.Knows(9) {
+		if !c.Knows(schema.ParameterKeys) {
 			return nil, store.ErrUpgrading
 		}
 	default:

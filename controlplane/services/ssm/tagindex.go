@@ -12,7 +12,7 @@ import (
 // tagIndex connects the service to the Resource Groups Tagging API.
 var tagIndex = kit.TagIndex{
 	List: func(c *action.Call, all kit.Tagged) {
-		for row := range store.Parameters.By(c, "owner", store.Key(c.Account, c.Region)) {
+		for row := range store.ParametersByOwner.All(c, store.Key(c.Account, c.Region)) {
 			all[parameterARN(row.Account, row.Region, row.Name)] = row.Tags
 		}
 		nodes.ListTagged(c, all)

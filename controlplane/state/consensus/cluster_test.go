@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -23,25 +24,19 @@ type row struct {
 	N              int64
 }
 
-func table(name string, idx ...store.Index[*row]) *store.Table[*row] {
-	return store.Define("test_"+name, func(r *row) string { return r.ID }, idx...)
-}
-
-func field(name string, unique bool, f func(*row) string) store.Index[*row] {
-	return store.Index[*row]{Name: name, Unique: unique, Keys: func(r *row) []string {
-		if k := f(r); k != "" {
-			return []string{k}
-		}
-		return nil
-	}}
+func table(name string) *store.Table[*row] {
+	return store.Define("test_"+name, 0, func(r *row) string { return r.ID })
 }
 
 var (
 	counters = table("counters")
-	names    = table("names", field("name", true, func(r *row) string { return r.Name }))
+	names    = table("names")
 	hosts    = table("hosts")
-	vms      = table("vms", field("host", false, func(r *row) string { return r.Host }))
+	vms      = table("vms")
 	done     = table("done")
+
+	namesByName = store.AddIndex(names, "name", true, func(r *row) []string { return strings.Fields(r.Name) })
+	vmsByHost   = store.AddIndex(vms, "host", false, func(r *row) []string { return strings.Fields(r.Host) })
 
 	ctx  = context.Background()
 	meta = store.Meta{Action: "Test", Actor: "tester", RequestID: "r"}

@@ -66,7 +66,7 @@ func counted(t *testing.T, n *Node, want int64) {
 		t.Fatal(err)
 	}
 	c := counters.Get(v, "a")
-	if c == nil || c.N != want || len(slices.Collect(names.List(v))) != int(want) || names.First(v, "name", fmt.Sprint("name-", want)) == nil {
+	if c == nil || c.N != want || len(slices.Collect(names.List(v))) != int(want) || namesByName.First(v, fmt.Sprint("name-", want)) == nil {
 		t.Errorf("%+v, want %d", c, want)
 	}
 }

@@ -29,7 +29,7 @@ func step(tx *store.Tx, op, arg string) (saw string, err error) {
 	case "name":
 		return "made", names.Put(tx, &row{ID: "id-" + arg, Name: arg[:1]})
 	case "unname":
-		r := names.First(tx, "name", arg[:1])
+		r := namesByName.First(tx, arg[:1])
 		if r == nil {
 			return "", errors.New("no such name")
 		}
@@ -96,7 +96,7 @@ func TestSerialEquivalence(t *testing.T) {
 		replay(t, ok)
 		placed := 0
 		for h := range hosts.List(n.Stale()) {
-			used := len(slices.Collect(vms.By(n.Stale(), "host", h.ID)))
+			used := len(slices.Collect(vmsByHost.All(n.Stale(), h.ID)))
 			if h.N < 0 || int64(used)+h.N != room {
 				t.Errorf("%s: %d free and %d used of %d", h.ID, h.N, used, room)
 			}

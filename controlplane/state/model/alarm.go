@@ -12,7 +12,7 @@ const (
 	AlarmNoData = "INSUFFICIENT_DATA"
 )
 
-// Alarm watches metrics, or other alarms, and acts when its state changes. Package alarm puts and removes it.
+// Alarm watches metrics, or other alarms, and runs actions when its state changes. Package alarm writes and deletes it.
 type Alarm struct {
 	ID string // AlarmID
 	Owned
@@ -20,48 +20,49 @@ type Alarm struct {
 	Description string
 	Tags        Tags
 
-	// Queries are what it looks at: a metric, or expressions over several. Those of a single metric have one without an ID.
+	// Queries are the metric that the alarm evaluates, or expressions over several metrics. An alarm on a single metric
+	// has one query without an ID.
 	Queries []MetricQuery
-	Of      string // the ID of the query that is compared; empty if there is one alone
+	Of      string // the ID of the query that is compared; empty if there is only one query
 	Compare string // ComparisonOperator
 	Limit   float64
 	N, M    int    // EvaluationPeriods, DatapointsToAlarm
 	Missing string // TreatMissingData; empty is "missing"
 	Few     string // EvaluateLowSampleCountPercentile
 
-	// Rule is a composite alarm's, which has no queries.
+	// Rule is the AlarmRule of a composite alarm. Such an alarm has no queries.
 	Rule       string
 	Children   []string      // the names of the alarms in Rule, and Suppressor
-	Held       string        // why the actions of its state have not been done yet, as ActionsSuppressedBy says it
-	Suppressor string        // the name of an alarm that holds back its actions
+	Held       string        // ActionsSuppressedBy: why the current state's actions have not run yet
+	Suppressor string        // the name of an alarm that suppresses this alarm's actions
 	Wait       time.Duration // ActionsSuppressorWaitPeriod
 	Extension  time.Duration // ActionsSuppressorExtensionPeriod
 
 	Quiet                     bool     // its actions are disabled
-	OnOK, OnAlarm, OnNoData   []string // ARNs of what is done when it comes into a state
+	OnOK, OnAlarm, OnNoData   []string // ARNs of the actions that run when the alarm enters each state
 	State, Reason, ReasonData string
-	Configured                time.Time // last written by a user
-	Updated                   time.Time // its state was last written
-	Turned                    time.Time // its state last became another
-	// ActsFor is the user or role with whose permissions it runs its actions on instances and scaling groups.
-	ActsFor Delegation `since:"8"`
+	Configured                time.Time // when a user last changed the alarm
+	Updated                   time.Time // when the state was last written
+	Turned                    time.Time // when the state last changed
+	// ActsFor is the user or role whose permissions the alarm uses for actions on instances and Auto Scaling groups.
+	ActsFor Delegation `since:"8,optional"`
 }
 
-// Metric names a series of values. Dimensions are in the order of their names.
+// Metric identifies a time series. Dimensions are sorted by name.
 type Metric struct {
 	Namespace, Name string
 	Dimensions      []Dimension
 }
 
-// Dimension is a part of a metric's name.
+// Dimension is a name and value that is part of a metric's identity.
 type Dimension struct{ Name, Value string }
 
-// MetricQuery asks for a statistic of a metric, or has an expression over the results of others.
+// MetricQuery requests a statistic of a metric, or evaluates an expression over the results of other queries.
 type MetricQuery struct {
 	ID         string
 	Metric     Metric
 	Stat       string // such as Average or p99
-	Unit       string // of the values that count; empty is any
+	Unit       string // only values with this unit are used; empty means any unit
 	Expression string
 	Label      string
 	Period     int  // seconds
@@ -71,12 +72,12 @@ type MetricQuery struct {
 // AllActions returns the ARNs of the actions for all states.
 func (a *Alarm) AllActions() []string { return slices.Concat(a.OnOK, a.OnAlarm, a.OnNoData) }
 
-// ARN is the alarm's.
+// ARN returns the alarm's ARN.
 func (a *Alarm) ARN() string {
 	return a.ARNOf("cloudwatch", "alarm:"+a.Name)
 }
 
-// Does returns what is done when the alarm comes into a state.
+// Does returns the ARNs of the actions that run when the alarm enters a state.
 func (a *Alarm) Does(state string) []string {
 	switch state {
 	case AlarmOK:
@@ -87,11 +88,11 @@ func (a *Alarm) Does(state string) []string {
 	return a.OnNoData
 }
 
-// AlarmHistory is something that happened to an alarm. It stays when the alarm is deleted.
+// AlarmHistory is one item in an alarm's history. It is kept after the alarm is deleted.
 type AlarmHistory struct {
-	ID string // store.Key of account, region, time, and what tells those of one moment apart
+	ID string // store.Key of account, region, time, and a suffix for items with the same time
 	Owned
-	Alarm     string // its name
+	Alarm     string // the alarm's name
 	Composite bool
 	At        time.Time
 	Kind      string // ConfigurationUpdate, StateUpdate or Action

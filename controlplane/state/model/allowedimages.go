@@ -1,15 +1,15 @@
 package model
 
-// AllowedImages restricts an account to some of the images that are public, or shared with it.
+// AllowedImages restricts which public or shared images an account can use.
 type AllowedImages struct {
-	State    string           // enabled or audit-mode; empty is disabled
-	Criteria []ImageCriterion // an image has to meet one
+	State    string           // enabled or audit-mode; empty means disabled
+	Criteria []ImageCriterion // an image must match at least one criterion
 }
 
-// ImageCriterion is met by an image that meets all of its parts. An empty list is met by all.
+// ImageCriterion matches an image that meets all of its conditions. An empty list matches every image.
 type ImageCriterion struct {
-	Providers []string // ids of accounts, or Amazon's aliases, which own nothing here
-	Names     []string // with * and ?
-	// At most so many days since it was made, and since it was deprecated; -1 is no bound.
+	Providers []string // account IDs, or Amazon's owner aliases, which own no images in Mica
+	Names     []string // patterns with the wildcards * and ?
+	// MaxAge and MaxDeprecated limit the days since the image was created and deprecated. -1 means no limit.
 	MaxAge, MaxDeprecated int64
 }

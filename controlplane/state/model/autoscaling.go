@@ -5,59 +5,59 @@ import (
 	"time"
 )
 
-// ScalingGroup is a group of Auto Scaling: instances that are kept as many as Desired says.
+// ScalingGroup is an Auto Scaling group. It keeps its capacity at Desired by launching and terminating instances.
 type ScalingGroup struct {
-	ID string // a UUID, which is in its ARN
+	ID string // a UUID, which is part of the ARN
 	Owned
 	Name    string
 	Created time.Time
 	Tags    []ScalingTag
 
 	Min, Max, Desired int64
-	// Launch is what new instances are made from.
+	// Launch is the launch template or launch configuration of new instances.
 	Launch LaunchSource
-	// Subnets are those that were named, in that order; with none it is the default subnets of Zones.
+	// Subnets are in the order that the user gave. If there are none, the group uses the default subnets of Zones.
 	Subnets           []string
 	Zones             []string
 	PlacementGroup    string
-	HealthCheck       string // EC2, or EC2 and others with commas
-	Grace             int64  // seconds in service before health checks other than EC2's count
+	HealthCheck       string // EC2, or a comma-separated list of EC2 and other types
+	Grace             int64  // seconds in service before non-EC2 health checks apply
 	Cooldown          int64  // seconds
-	Warmup            int64  // seconds; -1 was not given
+	Warmup            int64  // seconds; -1 means not set
 	TerminationPolicy []string
 	Protect           bool  // new instances are protected from scale-in
-	MaxLifetime       int64 // seconds; 0 is for ever
+	MaxLifetime       int64 // seconds; 0 means no limit
 	CapacityRebalance bool
 	Context           string
 
-	// Deleting says that the group goes when its last instance has.
+	// Deleting means that the group is removed once its last instance is gone.
 	Deleting bool
-	// Cause says who wanted Desired to be what it is, for activities to repeat.
+	// Cause describes who set Desired to its current value. Scaling activities quote it.
 	Cause string
-	// Setbacks are written by the group's loop: zones in which launches fail, each once.
+	// Setbacks has one entry for each zone in which launches fail. The group's control loop writes it.
 	Setbacks []Setback
 
 	TargetGroups  []string          `since:"5"` // ARNs
-	Suspended     map[string]string `since:"5"` // processes, with the reason
-	Metrics       []string          `since:"5"` // that it reports
+	Suspended     map[string]string `since:"5"` // the reason for each suspended process
+	Metrics       []string          `since:"5"` // the enabled group metrics
 	Mixed         MixedPolicy       `since:"5"`
 	Pool          WarmPool          `since:"5"`
-	Maintenance   HealthyRange      `since:"5"` // zero: none was set
+	Maintenance   HealthyRange      `since:"5"` // zero if no policy was set
 	Hooks         []LifecycleHook   `since:"5"`
 	Policies      []ScalingPolicy   `since:"5"`
 	Schedules     []ScheduledAction `since:"5"`
 	Notifications []Notification    `since:"5"`
-	Refreshes     []Refresh         `since:"5"` // the newest first
-	Role          string            `since:"5"` // the service-linked one that it was given, which is only shown
-	Scaled        time.Time         `since:"5"` // when a policy last changed Desired
-	// Cooling is the cooldown, in seconds, that begins when the work of a simple policy is done. It ends at Cooled.
+	Refreshes     []Refresh         `since:"5"`          // newest first
+	Role          string            `since:"5,optional"` // the service-linked role; only displayed
+	Scaled        time.Time         `since:"5"`          // when a policy last changed Desired
+	// Cooling is the cooldown, in seconds, that starts when a simple policy's scaling is complete. It ends at Cooled.
 	Cooling int64     `since:"5"`
 	Cooled  time.Time `since:"5"`
-	// ActsFor is the user or role with whose permissions it launches its instances.
-	ActsFor Delegation `since:"8"`
+	// ActsFor is the user or role whose permissions the group uses to launch instances.
+	ActsFor Delegation `since:"8,optional"`
 	// RefreshActsFor takes the place of ActsFor while a refresh launches its desired configuration, and replaces it when
 	// the refresh succeeds. So a cancelled refresh does not lend its author's permissions to the group's own template.
-	RefreshActsFor Delegation `since:"8"`
+	RefreshActsFor Delegation `since:"8,optional"`
 
 	// The following settings have the API's values, and are empty if they were never set.
 	CapacityType          string `since:"9"` // the unit of Min, Max and Desired: units, vcpu or memory-mib
@@ -71,38 +71,38 @@ const BalancedOnly = "balanced-only"
 
 // LaunchSource is a launch template or a launch configuration.
 type LaunchSource struct {
-	Template, TemplateName string // id and name
-	Version                string // as it was given: a number, $Latest, $Default or nothing
-	Configuration          string // name
+	Template, TemplateName string // the launch template's ID and name
+	Version                string // as the user gave it: a number, $Latest, $Default or empty
+	Configuration          string // the launch configuration's name
 }
 
 // ScalingTag is a tag of a group.
 type ScalingTag struct {
 	Key, Value string
-	Propagate  bool // new instances get it, too
+	Propagate  bool // PropagateAtLaunch: new instances also get the tag
 }
 
-// Setback is a zone in which launches fail: the group tries it again at a time, and waits twice
-// as long after each failure.
+// Setback records that launches fail in a zone. The group tries the zone again at Until. The delay doubles after each
+// failure, up to a limit.
 type Setback struct {
 	Zone  string
 	Count int
-	First time.Time // when it began
+	First time.Time // the time of the first failure
 	Last  time.Time
 	Until time.Time
-	// Died says that instances were started, and did not last.
+	// Died means that instances did launch, but failed soon afterwards.
 	Died bool
 }
 
-// LifecycleState is how far an instance of a group is, in Auto Scaling's words.
+// LifecycleState is the state of an instance in a group, as Auto Scaling names it.
 type LifecycleState string
 
 // The lifecycle states.
 const (
 	MemberPending            LifecycleState = "Pending"
 	MemberInService          LifecycleState = "InService"
-	MemberTerminating        LifecycleState = "Terminating"  // load balancers finish its requests
-	MemberPendingWait        LifecycleState = "Pending:Wait" // for hooks
+	MemberTerminating        LifecycleState = "Terminating"  // load balancers drain its connections
+	MemberPendingWait        LifecycleState = "Pending:Wait" // waiting for lifecycle hooks
 	MemberTerminatingWait    LifecycleState = "Terminating:Wait"
 	MemberTerminatingProceed LifecycleState = "Terminating:Proceed"
 	MemberEnteringStandby    LifecycleState = "EnteringStandby"
@@ -116,7 +116,7 @@ const (
 	WarmedTerminating        LifecycleState = "Warmed:Terminating"
 )
 
-// Warmed reports whether the state is one of the warm pool.
+// Warmed reports whether the instance is in the warm pool.
 func (s LifecycleState) Warmed() bool { return strings.HasPrefix(string(s), "Warmed:") }
 
 // Ending reports whether the instance is going to be terminated.
@@ -127,40 +127,40 @@ func (s LifecycleState) Counts() bool {
 	return s == MemberPending || s == MemberPendingWait || s == MemberInService
 }
 
-// ScalingInstance is an instance's place in a group.
+// ScalingInstance is an instance's membership in an Auto Scaling group.
 type ScalingInstance struct {
-	ID string // of the instance
+	ID string // the instance's ID
 	Owned
 	Group string
 	Zone  string
 	Type  string
-	// Launch is what it was made from, the version by its number.
+	// Launch is the launch template or configuration that the instance was launched from. Its version is a number.
 	Launch    LaunchSource
 	State     LifecycleState
-	Since     time.Time // when it came to State
+	Since     time.Time // when it entered State
 	Joined    time.Time
 	Protected bool
-	// Unhealthy says why it is to be replaced; empty is healthy.
+	// Unhealthy is the reason why the instance must be replaced. It is empty for a healthy instance.
 	Unhealthy string
-	// Activity is the one that goes on with it.
+	// Activity is the ID of the instance's scaling activity in progress.
 	Activity string
 
-	Weight int        `since:"5"` // units of capacity; 0 if its group has no weights
-	Waits  []HookWait `since:"5"`
-	Origin string     `since:"5"` // where it comes from: one of the places below; empty is EC2
+	Weight int        `since:"5,optional"` // units of capacity; 0 if its group has no weights
+	Waits  []HookWait `since:"5,optional"`
+	Origin string     `since:"5,optional"` // where it comes from: a Place constant; empty means PlaceEC2
 }
 
-// The places that an instance moves between, as events name them.
+// The origins and destinations of an instance, as Auto Scaling's events name them.
 const (
 	PlaceEC2   = "EC2"
 	PlaceGroup = "AutoScalingGroup"
 	PlacePool  = "WarmPool"
 )
 
-// Units is how much of the group's capacity the instance is.
+// Units returns how many units of the group's capacity the instance provides.
 func (m *ScalingInstance) Units() int { return max(m.Weight, 1) }
 
-// Heading is the state that the instance is on its way to, as its metadata has it.
+// Heading returns the instance's target lifecycle state, as the instance metadata reports it.
 func (m *ScalingInstance) Heading(g *ScalingGroup) string {
 	switch s := m.State; {
 	case s == WarmedTerminating:
@@ -177,26 +177,26 @@ func (m *ScalingInstance) Heading(g *ScalingGroup) string {
 	return string(MemberStandby)
 }
 
-// ScalingActivity is something that a group did, or does.
+// ScalingActivity is a finished or running activity of a group, such as a launch.
 type ScalingActivity struct {
 	ID string // a UUID
 	Owned
-	Group     string // its ID: the name may be another's by now
+	Group     string // the group's ID, because its name may have been reused
 	GroupName string
 	Instance  string
 	What      string
 	Cause     string
 	Details   string // JSON
 	Began     time.Time
-	Ended     time.Time // zero: it goes on
-	Failure   string    // empty: none
+	Ended     time.Time // zero while the activity is in progress
+	Failure   string    // empty unless the activity failed
 }
 
-// LaunchConfiguration is what instances of older groups are made from. Nothing changes in it.
+// LaunchConfiguration is the older alternative to a launch template. It is immutable.
 type LaunchConfiguration struct {
-	ID string // a UUID, which is in its ARN
+	ID string // a UUID, which is part of the ARN
 	Owned
 	Name       string
 	Created    time.Time
-	Parameters []byte `sealed:"own"` // JSON: the API's members by their names
+	Parameters []byte `sealed:"own"` // JSON: the API's parameters by name
 }

@@ -12,10 +12,10 @@ type BackupPlan struct {
 
 	Enabled    bool
 	Since      time.Time // when backups were last turned on, moved or restored
-	Hours      int       // between two backups
-	At         string    // UTC time of day of one of them, such as 03:00
-	Keep       int       // complete backups
-	VerifyDays int       // between two checks of the same data
+	Hours      int       // the interval between backups
+	At         string    // the UTC time of day of one backup, such as 03:00
+	Keep       int       // the number of complete backups to keep
+	VerifyDays int       // the interval between checks of the same data
 
 	Place      string // a folder's path or a bucket's URL, as hosts reach it
 	Repository string // the id of the repository at Place
@@ -30,12 +30,12 @@ type BackupPlan struct {
 	Due     time.Time // when the next backup begins
 	Full    bool      // the next backup stores all blocks again
 	Saved   time.Time // when the state was last saved
-	Trouble string    // why the state could not be saved or the repository not be used; empty after a success
+	Trouble string    // why saving the state or using the repository failed; empty after a success
 	// Images are the imported images that the repository holds, by digest.
 	Images  map[string]BackupImage
 	Copy    BackupCopy
 	Restore BackupRestore
-	// Problems are what the last event about backups said.
+	// Problems are the problems that the last backup event reported.
 	Problems []string
 }
 
@@ -55,7 +55,7 @@ const (
 
 // BackupImage is an imported image in the repository.
 type BackupImage struct {
-	Verified time.Time // when all of it was last read
+	Verified time.Time // when the whole image was last read
 	Damage   string
 }
 
@@ -73,7 +73,7 @@ type BackupCopy struct {
 	Place      string
 	Repository string
 	Backup     string    // the newest backup that was copied and read back
-	Copied     time.Time // when that was
+	Copied     time.Time // when that backup was copied
 	Verified   time.Time // when all blocks of a backup were last read there
 	Trouble    string
 }
@@ -82,15 +82,16 @@ type BackupCopy struct {
 type BackupRestore struct {
 	Begun, Ended time.Time
 	From         string // name of the saved state
-	Newest       string // name of the newest state in the repository then: a newer one is from a cloud that still runs
-	// Volumes, Instances and Images count what the plan brings back.
+	Newest       string // the repository's newest state then; a newer one is from a cloud that still runs
+	// Volumes, Instances and Images count the resources that the restore recovers.
 	Volumes, Instances, Images int
 	ImagesLeft                 []string // digests of the images that are still to be fetched
-	// Missing says what does not come back, one line each.
+	// Missing lists what cannot be restored, one line for each item.
 	Missing []string
 
 	Buckets int `since:"11"`
-	// BucketsLeft are the buckets that are still to be filled, by Bucket.StableID. A bucket that is in no backup has no Manifest.
+	// BucketsLeft are the buckets that are still to be filled, by Bucket.StableID. A bucket that is in no backup has no
+	// Manifest.
 	BucketsLeft map[string]BackupBucket `since:"11"`
 	// BucketStore is the restored cloud's object store, once the first leader has chosen it.
 	BucketStore string `since:"11"`
@@ -99,16 +100,16 @@ type BackupRestore struct {
 // Running reports whether a restore has begun and not ended.
 func (r BackupRestore) Running() bool { return !r.Begun.IsZero() && r.Ended.IsZero() }
 
-// BackupState says how far a backup is.
+// BackupState is the progress of a backup.
 type BackupState string
 
 // The states of a backup.
 const (
-	BackupRunning    BackupState = "running"    // its snapshots are being made and read back
+	BackupRunning    BackupState = "running"    // its snapshots are being created and read back
 	BackupRecording  BackupState = "recording"  // its state is being saved
 	BackupComplete   BackupState = "complete"   // everything was read back from the repository
 	BackupIncomplete BackupState = "incomplete" // as complete, except for what Missing lists
-	BackupFailed     BackupState = "failed"     // it holds nothing
+	BackupFailed     BackupState = "failed"     // it contains nothing
 )
 
 // Backup is one run of the plan: a saved state, and the snapshots whose Backup field names it.
@@ -121,15 +122,15 @@ type Backup struct {
 	// Record names its saved state in the repository. Backups of releases before schema 7 have none.
 	Record string
 	Images []string // digests
-	// Missing says what it lacks, or why it failed, one line each.
+	// Missing lists what the backup lacks, or why it failed, one line for each item.
 	Missing []string
-	// Verified is when the part of it that was checked longest ago was read.
+	// Verified is when the least recently verified part of the backup was read.
 	Verified time.Time
 	Damage   string
 	Damaged  time.Time // when the damage was found
 
-	// The remaining fields are used while it runs. It covers the volumes that were created up to Cutoff. Rounds counts
-	// how often Cutoff was moved to take in new volumes.
+	// The remaining fields are used while the backup runs. It covers the volumes that were created up to Cutoff. Rounds
+	// counts how often Cutoff was moved to include new volumes.
 	Cutoff   time.Time
 	Rounds   int
 	Failures map[string]BackupFailure // by volume or Bucket.StableID
@@ -137,7 +138,7 @@ type Backup struct {
 	Buckets map[string]BackupBucket `since:"11"` // by Bucket.StableID
 }
 
-// Open reports whether a backup is still being made.
+// Open reports whether the backup is still in progress.
 func (b *Backup) Open() bool { return b.State == BackupRunning || b.State == BackupRecording }
 
 // BackupFailure records the failed attempts to back up a volume.
@@ -147,7 +148,7 @@ type BackupFailure struct {
 	Full   bool // the next attempt must not build on earlier snapshots
 }
 
-// VolumeRestore is the step that the restore of a volume is at. The zero value is none.
+// VolumeRestore is the current step of a volume's restore. The zero value means that no restore is in progress.
 type VolumeRestore string
 
 // The steps of a volume's restore. The volume cannot be used during the first two.

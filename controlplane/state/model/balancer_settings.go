@@ -15,8 +15,8 @@ type RuleTransform struct {
 	Replace string // replaces the first match; $1 to $9 stand for its groups
 }
 
-// AllAttributes returns the attributes that differ from their defaults. Those that servers and hosts before schema 9 would
-// ignore are stored in Settings, and the others in Attributes.
+// AllAttributes returns the attributes that differ from their defaults. Attributes that servers and hosts before schema
+// 9 would ignore are stored in Settings, and the others in Attributes.
 func (b *LoadBalancer) AllAttributes() map[string]string {
 	return mergeAttributes(b.Attributes, b.Settings)
 }

@@ -29,8 +29,8 @@ type Bucket struct {
 
 	Versioning string
 	Policy     string // as iam.BindPolicy returned it
-	Public     bool   // Policy allows something to everybody
-	// Block is the public access block. HasBlock tells one that blocks nothing from none.
+	Public     bool   // Policy grants public access
+	// Block is the public access block. HasBlock distinguishes a block with all settings off from no block.
 	Block     PublicAccessBlock
 	HasBlock  bool
 	Ownership string
@@ -45,8 +45,8 @@ type Bucket struct {
 // ARN returns the bucket's ARN.
 func (b *Bucket) ARN() string { return BucketARN(b.Name) }
 
-// StableID returns ID without its store. A bucket whose store was lost has none until the leader has replaced it. The ID stays
-// the same when a restore puts the bucket into another store.
+// StableID returns ID without the store's prefix, so the result stays the same when a restore puts the bucket into
+// another store. A bucket whose store was lost has no such prefix until the leader has replaced the bucket.
 func (b *Bucket) StableID() string { return strings.TrimPrefix(b.ID, b.Store+"-") }
 
 // BucketARN returns the ARN of a bucket, or of an object given as BUCKET/KEY.
@@ -76,10 +76,10 @@ type BucketRule struct {
 	Larger, Smaller int64 // exclusive bounds on the size in bytes
 	HasLarger       bool  // because 0 is a bound too
 
-	Days           int64 // after which a current version expires
+	Days           int64 // the age in days at which a current version expires
 	Date           time.Time
 	DeleteMarkers  bool // removes delete markers that have no older version
 	NoncurrentDays int64
 	KeepNoncurrent int64 // the number of newest noncurrent versions that never expire
-	UploadDays     int64 // after which an incomplete multipart upload is aborted
+	UploadDays     int64 // the age in days at which an incomplete multipart upload is aborted
 }

@@ -22,7 +22,7 @@ type FlowLogFiles struct {
 	Hourly  bool // each hour has a folder
 }
 
-// DefaultFlowFormat is EC2's (Amazon VPC user guide, "Flow log records").
+// DefaultFlowFormat is EC2's default flow log format (Amazon VPC user guide, "Flow log records").
 const DefaultFlowFormat = "${version} ${account-id} ${interface-id} ${srcaddr} ${dstaddr} ${srcport} ${dstport} " +
 	"${protocol} ${packets} ${bytes} ${start} ${end} ${action} ${log-status}"
 

@@ -2,8 +2,8 @@ package model
 
 import "time"
 
-// Certificate is for listeners of load balancers. A user has imported it, or it has a CertificateRequest. A requested
-// certificate has no Leaf, Chain and Key until it is issued.
+// Certificate is a TLS certificate for load balancer listeners. It was either imported by a user or has a
+// CertificateRequest. A requested certificate has no Leaf, Chain and Key until it is issued.
 type Certificate struct {
 	ID string // its ARN
 	Owned

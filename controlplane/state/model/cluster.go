@@ -6,19 +6,19 @@ import (
 	"time"
 )
 
-// Server is a server of the cluster: where the others reach it, as it said itself.
+// Server is a server of the cluster, with the address that it advertises to the other members.
 type Server struct {
 	ID      string
-	Name    string // for people
-	Address string // of its cluster port
+	Name    string // a display name
+	Address string // the address of its cluster port
 	Version string
 	Joined  time.Time
 	// IPv6 are its machine's IPv6 addresses, sorted, without link-local ones. Guests cannot reach them.
-	IPv6 []netip.Addr `since:"11"`
+	IPv6 []netip.Addr `since:"11,optional"`
 	// BucketStore is the ID of the store of S3 objects that it has, or empty. See Bucket.Store.
-	BucketStore string `since:"13"`
+	BucketStore string `since:"13,optional"`
 	// Images are the sorted digests of the imported images whose files it has.
-	Images []string `since:"13"`
+	Images []string `since:"13,optional"`
 }
 
 // Equal reports whether two rows have the same content.
@@ -27,70 +27,71 @@ func (s *Server) Equal(o Server) bool {
 		slices.Equal(s.IPv6, o.IPv6) && s.BucketStore == o.BucketStore && slices.Equal(s.Images, o.Images)
 }
 
-// Membership says that a server or a host was given a certificate, and whether it is
-// still good. Rows of removed members stay until the last certificate of theirs has ended.
+// Membership records that a server or a host was issued a certificate, and whether it is still a member. The rows of
+// removed members are kept, so that their IDs are never reused.
 type Membership struct {
-	ID     string // the server's or the host's
+	ID     string // the server's or host's ID
 	Role   string // server or host
-	CA     string // digest of the authority that signed
+	CA     string // digest of the CA that signed its certificate
 	Joined time.Time
-	// Removed is when the member was shut out; zero while it is in.
+	// Removed is when the member was removed. It is zero for a current member.
 	Removed time.Time
-	// Keys are digests of the public keys with which it is let in, as pki.Identity has them: that
-	// of its certificate, and before it the one of the certificate that this was renewed with, as
-	// the answer may have been lost. Without any the first one that it shows is written here.
-	Keys []string `since:"2"`
-	// Fixed is what the operator says of a host; the host's word counts for the rest.
-	Fixed Claims `since:"2"`
+	// Keys are the digests of the member's accepted public keys, in the format of pki.Identity. The last key is that of
+	// the current certificate. The key that requested the renewal comes before it and stays valid, because the response
+	// may have been lost. If Keys is empty, the first key that the member presents is recorded.
+	Keys []string `since:"2,optional"`
+	// Fixed has the values that the operator set for a host. Its VCPUs and MemoryMiB are upper limits. For the other
+	// values, the host's report is used.
+	Fixed Claims `since:"2,optional"`
 }
 
-// Authority is the certificate authority that took another's place last, or is about to. While
-// there is none the one of the beginning is in force.
+// Authority records the CA rotation that is in progress or finished last. If there is no row, the cluster uses its
+// original CA.
 type Authority struct {
-	ID       string // digest of its certificate
-	Old      string // and of that whose place it takes
+	ID       string // digest of the new CA's certificate
+	Old      string // digest of the old CA's certificate
 	Begun    time.Time
-	Complete time.Time     // when all members had a certificate by it
-	Keep     time.Duration // how long the old one is trusted after that
-	Dropped  time.Time     // when it was trusted no more; zero until then
+	Complete time.Time     // when all members had a certificate from the new CA
+	Keep     time.Duration // how long the old CA stays trusted after Complete
+	Dropped  time.Time     // when the old CA stopped being trusted; zero until then
 }
 
-// Claims are what a host says of itself, and what others rely on.
+// Claims are the properties that a host reports about itself and that the rest of the cluster relies on.
 type Claims struct {
 	Zone      string
-	Storage   string // as Host has it
+	Storage   string // see Host.Storage
 	VCPUs     int
 	MemoryMiB int
 }
 
-// OwnStorage stands, where the operator fixes a host's storage, for its own disk.
+// OwnStorage is the value of Claims.Storage with which the operator fixes a host's storage to its local disk.
 const OwnStorage = "none"
 
-// JoinToken lets its holder join. The secret itself is kept nowhere.
+// JoinToken lets its holder join the cluster. The secret itself is not stored.
 type JoinToken struct {
 	ID      string
 	Hash    string // SHA-256 of the secret, in hex
 	Role    string // server or host
-	Host    string // the one host that may use it; empty for any
+	Host    string // the only host that may use the token; empty means any host
 	Created time.Time
 	Expires time.Time
 	Revoked bool
-	// Once says that a server's token is good for one server. Those of schema 1 are good until
-	// they expire. A host's is good for one host whatever this says.
-	Once bool `since:"2"`
-	// Fixed is for the membership of the host that joins with it.
+	// Once limits a server token to one server. Tokens from schema 1 can be reused until they expire. A host token is
+	// always limited to one host.
+	Once bool `since:"2,optional"`
+	// Fixed is copied to the Membership of the host that joins with the token.
 	Fixed Claims `since:"2"`
-	// Used is when it was used last, and UsedBy by whom. Of a token that is good once the same
-	// key may ask again, as the answer may have been lost.
+	// Used is when the token was last used, and UsedBy is the member that used it. The same key may repeat a request
+	// with a single-use token, because the response may have been lost.
 	Used    time.Time
 	UsedBy  string
 	UsedKey string // digest of the key that was signed
 }
 
-// Spent reports whether the token was good once and has been used.
+// Spent reports whether the token is single-use and has been used.
 func (t *JoinToken) Spent() bool { return (t.Once || t.Role == "host") && !t.Used.IsZero() }
 
-// Shut says why a token cannot be used at a time; empty if it can.
+// Shut returns the reason if the token is revoked or expired at the given time, and "" otherwise.
 func (t *JoinToken) Shut(now time.Time) (why string) {
 	switch {
 	case t.Revoked:
@@ -101,10 +102,11 @@ func (t *JoinToken) Shut(now time.Time) (why string) {
 	return ""
 }
 
-// SealKey is a key that secrets are sealed with. The key itself is in the servers' key files alone.
+// SealKey identifies a key that seals secrets. The key itself is stored only in the servers' key files.
 type SealKey struct {
-	ID   string // as package seal names it
+	ID   string // the key's name in package seal
 	Made time.Time
-	// InForce is since when it seals; zero until most servers have it. The latest one seals.
+	// InForce is when the key was activated. It is zero until a majority of the voters have the key. New secrets are
+	// sealed with the key that was activated last.
 	InForce time.Time
 }

@@ -15,7 +15,7 @@ const (
 // NUMANode is a NUMA node as its host registered it. CPU lists have the kernel's form, such as "0-3,8".
 type NUMANode struct {
 	ID   int
-	CPUs string // all that are online
+	CPUs string // all online CPUs
 	// Cores are set aside for dedicated guests. Each is the CPU list of one core's threads.
 	Cores     []string
 	HugePages []HugePages
@@ -30,7 +30,7 @@ type HugePages struct {
 // MiB is the size of the pool.
 func (p HugePages) MiB() int { return p.Count * p.SizeKiB >> 10 }
 
-// Pinning is what a dedicated guest holds of one NUMA node. It is zero for other guests.
+// Pinning is the cores and huge pages that a dedicated guest holds on one NUMA node. It is zero for other guests.
 type Pinning struct {
 	Node    int
 	VCPUs   []int // the host CPU of each vCPU
@@ -44,7 +44,7 @@ func (p Pinning) IsSet() bool { return len(p.VCPUs) > 0 }
 // CPUs returns all host CPUs that the guest holds, sorted.
 func (p Pinning) CPUs() []int { return slices.Sorted(slices.Values(slices.Concat(p.VCPUs, p.Idle))) }
 
-// Shared returns what a boot holds of its host's shared capacity. A dedicated guest holds none of it.
+// Shared returns how much of its host's shared capacity a boot holds. A dedicated guest holds none.
 func (b *Boot) Shared() (vcpus, memoryMiB int) {
 	if b.Pinning.IsSet() {
 		return 0, 0

@@ -54,7 +54,7 @@ func NameSome(names []string) string {
 type Processor struct {
 	Vendor   string // Intel, AMD or Hygon
 	Models   Words  // the named 64-bit CPU models that the host can run, the best one first
-	Features Words  // that a guest can keep through a migration, sorted, without NestedFeatures
+	Features Words  // the features that survive a migration, sorted, without NestedFeatures
 	// NestedFeatures are svm or vmx and the features that depend on them, sorted. NestedByDefault is set if guests that
 	// do not specify nested virtualization get it.
 	NestedFeatures  Words
@@ -70,9 +70,9 @@ func (h *Host) HasCPUModels() bool {
 // CPUModel is a virtual CPU that is the same on every host that can run it. The zero value stands for the host's own
 // processor.
 type CPUModel struct {
-	Vendor   string // of the hosts; guests see it, so they cannot move to another vendor's processor
+	Vendor   string // the hosts' vendor; guests see it, so they cannot migrate to another vendor's processor
 	Name     string // one of Processor.Models
-	Features Words  // that the guest has in addition to those of the named model; the two may overlap
+	Features Words  // the guest's features in addition to the named model's; the two may overlap
 }
 
 // Lacks says what a processor lacks to run a CPU model, as a phrase that follows "its processor". It is empty if the
@@ -97,7 +97,7 @@ func (p Processor) Lacks(m CPUModel) string {
 type CPUSetting struct {
 	ID     string // CPUSettingID(zone, vendor)
 	Zone   string
-	Vendor string // empty: all vendors that have no setting of their own
+	Vendor string // empty means all vendors without their own setting
 	// Name is a named model, or CPUOfHost. Features are added to a named model.
 	Name     string
 	Features Words

@@ -93,8 +93,8 @@ type Device struct {
 	UsedBy string
 }
 
-// DeviceHolder is the boot that has a device. It is cleared only when the host confirms that the guest is gone, which can
-// be long after the boot has ended in the state.
+// DeviceHolder is the boot that has a device. It is cleared only when the host confirms that the guest is gone, which
+// can be long after the boot has ended in the state.
 type DeviceHolder struct {
 	Instance string
 	Epoch    int64
@@ -119,7 +119,7 @@ func (d *Device) Pool() DevicePool {
 type DevicePool struct {
 	Class   string
 	Granted bool
-	Account string // the only account that may take them; empty is any
+	Account string // the only account that may use the devices; empty means any account
 }
 
 // Serves reports whether a device of the pool meets an account's need.
@@ -134,7 +134,8 @@ type FreeDevices struct {
 	LocksMemory bool
 }
 
-// DeviceNeed asks for devices of a class. Granted is set if an instance's tag asks, and not its type.
+// DeviceNeed requests devices of a class. Granted is set if the request comes from an instance's tag instead of its
+// instance type.
 type DeviceNeed struct {
 	Class   string
 	Count   int

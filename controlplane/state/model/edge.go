@@ -31,11 +31,11 @@ type HostIPv6 struct {
 	LANPrefix netip.Prefix
 	// Problem says why no IPv6 packet can leave, although the mode is not IPv6OutsideOff.
 	Problem string
-	// Addresses are the host's own. Guests on other hosts cannot reach them.
+	// Addresses are the host's own addresses. Guests on other hosts cannot reach them.
 	Addresses []netip.Addr
 }
 
-// The ways from a host's guests to the outside over IPv6.
+// The values of HostIPv6.Mode.
 const (
 	IPv6OutsideRouted = "routed" // guests keep their addresses
 	IPv6OutsideLAN    = "lan"    // guests appear in the uplink's /64

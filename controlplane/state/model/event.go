@@ -8,25 +8,25 @@ import (
 	"time"
 )
 
-// EventRule says which events go where, or when there is to be one.
+// EventRule is an EventBridge rule. It sends matching events to its targets, or creates events on a schedule.
 type EventRule struct {
 	ID string // store.Key of account, region and name
 	Owned
 	Name        string
 	Description string
-	Pattern     string // of events, in JSON; empty: there is a Schedule alone
+	Pattern     string // the event pattern in JSON; empty if the rule has only a Schedule
 	Schedule    string // rate(5 minutes) or cron(...)
 	Enabled     bool
-	Role        string // kept and shown
+	Role        string // only stored and displayed
 	Tags        Tags
 	Created     time.Time
-	Targets     []EventTarget // readable, as programs before schema 3 wrote them; see All
-	Next        time.Time     // when the Schedule is due
-	// Sealed has the targets as JSON: there may be tokens in their URLs and headers.
+	Targets     []EventTarget // unsealed targets, as releases before schema 3 wrote them; see All
+	Next        time.Time     // when the Schedule is next due
+	// Sealed has the targets as JSON. They are sealed because their URLs and headers may contain tokens.
 	Sealed []byte `since:"3" sealed:"own"`
 }
 
-// All are the rule's targets. There are none as long as the key is missing that sealed them.
+// All returns the rule's targets. It returns none while the key that sealed them is missing.
 func (r *EventRule) All() []EventTarget {
 	var out []EventTarget
 	if len(r.Sealed) == 0 {
@@ -38,31 +38,31 @@ func (r *EventRule) All() []EventTarget {
 	return out
 }
 
-// Keep has the rule have these targets, sealed if the store knows that.
+// Keep sets the rule's targets. They are stored in Sealed if seals is true, which requires schema 3.
 func (r *EventRule) Keep(all []EventTarget, seals bool) {
 	r.Targets, r.Sealed = all, nil
 	if seals && len(all) > 0 {
 		r.Targets = nil
-		r.Sealed, _ = json.Marshal(all) // it is made of texts and numbers
+		r.Sealed, _ = json.Marshal(all) // cannot fail: targets have only strings and numbers
 	}
 }
 
-// EventTarget is where a rule's events go.
+// EventTarget is a destination for a rule's events.
 type EventTarget struct {
 	ID        string
 	ARN       string // a URL, or the ARN of a command or file
-	Role      string // kept and shown
+	Role      string // RoleArn; only used for the permission check when a topic target is added
 	Input     string // sent instead of the event
 	InputPath string // the part of the event that is sent
 	Paths     map[string]string
-	Template  string // of what is sent, with what Paths find in the event
+	Template  string // the input template, which is filled with the values that Paths select
 	Headers   map[string]string
 	Query     map[string]string
-	Retries   int // after the first try
+	Retries   int // the number of attempts after the first
 	MaxAge    time.Duration
 }
 
-// Event is something that happened, until it is on its way to its targets.
+// Event is an EventBridge event. It is stored until its deliveries have been created.
 type Event struct {
 	ID string // EventID
 	Owned
@@ -73,9 +73,9 @@ type Event struct {
 	Detail     string // JSON
 }
 
-// Delivery is an event on its way to one target.
+// Delivery is the pending delivery of an event to one target.
 type Delivery struct {
-	ID string // the event's, the rule's name and the target's id
+	ID string // the event's ID, the rule's name and the target's ID
 	Owned
 	// Rule is an event rule's ID, and Target one of its targets. For a message of a topic they are a subscription's ARN
 	// and its protocol. Without a Rule, Target is a webhook's ARN.
@@ -84,13 +84,15 @@ type Delivery struct {
 	Event  string // JSON
 	Made   time.Time
 	Tries  int
-	Next   time.Time // not before
+	Next   time.Time // the earliest time of the next attempt
 }
 
-// MailTarget begins the target of a delivery that goes to an address without a subscription. No webhook has this scheme.
+// MailTarget is the prefix of a delivery's Target for an email address without a subscription. No webhook has this
+// scheme.
 const MailTarget = "mailto:"
 
-// Queue names the target's share of the deliveries in progress. All of an account's mail goes to one server, and has one share.
+// Queue identifies the target's share of the deliveries in progress. All of an account's mail goes to one mail server,
+// and therefore has one share.
 func (d *Delivery) Queue() string {
 	if strings.HasPrefix(d.Target, MailTarget) || strings.HasPrefix(d.Rule, "arn:") && strings.HasPrefix(d.Target, "email") {
 		return "mail"

@@ -9,23 +9,23 @@ const (
 	FastLaunchFailed   = "enabling-failed"
 )
 
-// FastLaunch has the hosts of a region keep a booted guest of an image. The account's launches of that
-// image, type and root size continue from it.
+// FastLaunch makes the hosts of a region keep a template: a saved, already booted guest of an image. The account's
+// launches with the same image, instance type and root volume size resume from the template.
 type FastLaunch struct {
-	ID string // of the hosts' templates: new each time that fast launch is enabled
+	ID string // the ID of the hosts' templates; it changes each time fast launch is enabled
 	Owned
 	Image      string
 	Type       string
 	VCPUs      int
 	MemoryMiB  int
-	Interfaces int // at most
+	Interfaces int // the maximum number of network interfaces
 	RootGiB    int
 	Firmware   []string
-	Threads    int `since:"6"` // per core; 0 is DefaultThreads
+	Threads    int `since:"6,optional"` // per core; 0 is DefaultThreads
 
-	// The launch template that the type and the root's size came from, if any.
+	// LaunchTemplate and LaunchTemplateVersion name the source of Type and RootGiB, if there was one.
 	LaunchTemplate, LaunchTemplateVersion string
-	// Kept and shown. One template serves any number of launches.
+	// TargetCount and MaxParallel are only stored and displayed. One template serves any number of launches.
 	TargetCount, MaxParallel int64
 
 	State   string

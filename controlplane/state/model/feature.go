@@ -2,19 +2,22 @@ package model
 
 import "slices"
 
-// What hosts of newer releases can give guests. They name it in their Hello.
+// The features that hosts of newer releases can provide. A host lists its features in its Hello message.
 const (
 	FeatureGuestAgent    = "guest-agent"
 	FeatureSavedMemory   = "saved-memory" // hibernation and fast launch
 	FeatureInstanceStore = "instance-store"
-	FeatureBalancer      = "load-balancer" // it has HAProxy
-	// FeatureBalancerRewrites: its load balancer nodes know regular expressions, transforms and the attributes in Settings.
+	FeatureBalancer      = "load-balancer" // the host has HAProxy
+	// FeatureBalancerRewrites: the host's load balancer nodes support regular expressions, transforms and the
+	// attributes in Settings.
 	FeatureBalancerRewrites = "load-balancer-rewrites"
-	// FeatureClientAddress: its nodes can keep their clients' addresses, and it returns its guests' replies to such nodes.
+	// FeatureClientAddress: the host's load balancer nodes can preserve client IP addresses, and the host routes its
+	// guests' replies back to such nodes.
 	FeatureClientAddress = "client-address"
-	// FeaturePrivateLink: it connects the nodes of interface endpoints to those of load balancers.
+	// FeaturePrivateLink: the host connects the nodes of interface endpoints to load balancer nodes.
 	FeaturePrivateLink = "privatelink"
-	FeatureCeph        = "ceph" // its volumes are in Ceph, and are not copied to or from hosts of another storage
+	// FeatureCeph: the host's volumes are in Ceph, and are not copied to or from hosts with other storage.
+	FeatureCeph = "ceph"
 	// FeatureHardware: guests get their Boot's Hardware.
 	FeatureHardware = "guest-hardware"
 	// FeaturePeripherals: guests get their Hardware's Peripherals, and the agent recognizes ISO files.
@@ -37,8 +40,8 @@ const (
 	FeatureBackups = "backups"
 	// FeatureBucketBackups: the agent answers RepositoryCall's operations on blobs.
 	FeatureBucketBackups = "bucket-backups"
-	// FeaturePeerStorage says that it reads other hosts' repositories and serves its own, and that a volume moves with its
-	// UEFI variables, TPM state and saved memory.
+	// FeaturePeerStorage: the host reads other hosts' repositories and serves its own. A volume moves with its UEFI
+	// variables, TPM state and saved memory.
 	FeaturePeerStorage = "peer-storage"
 	// FeatureTPMTransfer: the agent answers ReadTPM, and gives a guest the TPM state in its root Volume.
 	FeatureTPMTransfer = "tpm-transfer"
@@ -58,7 +61,8 @@ const (
 	FeatureOVADisks = "ova-disks"
 	// FeatureWindows: Windows guests get Hyper-V enlightenments under KVM, and the agent reports their passwords.
 	FeatureWindows = "windows"
-	// FeatureARM64: the host boots arm64 guests. An earlier release on an arm64 machine reports the architecture, but cannot.
+	// FeatureARM64: the host boots arm64 guests. An earlier release on an arm64 machine reports the architecture, but
+	// cannot boot guests.
 	FeatureARM64 = "arm64-guests"
 	// FeatureNested: guests can run virtual machines.
 	FeatureNested = "nested-virtualization"
@@ -69,16 +73,16 @@ func (h *Host) RunsGuests() bool {
 	return h.Arch != "arm64" || h.Hypervisor != "libvirt" || slices.Contains(h.Features, FeatureARM64)
 }
 
-// InstanceStore is scratch space on the host's own disk. It lasts over a reboot, and is empty after each start.
+// InstanceStore is scratch space on the host's local disk. It survives a reboot, and is empty after each start.
 type InstanceStore struct {
 	Disks  int `json:"disks"`
-	SizeGB int `json:"size_gb"` // of each; 10^9 bytes, as EC2 counts them
+	SizeGB int `json:"size_gb"` // the size of each disk, in units of 10^9 bytes as in EC2
 }
 
 // TotalGB is the size of all disks together.
 func (s InstanceStore) TotalGB() int { return s.Disks * s.SizeGB }
 
-// MiB is how much of a host's disk the store can take.
+// MiB returns the most space that the instance store can use on a host's disk.
 func (s InstanceStore) MiB() int { return s.TotalGB() * 1e9 >> 20 }
 
 // Needs returns the features that a host must have to run the instance.
@@ -110,5 +114,5 @@ func (i *Instance) Needs() (features []string) {
 	return features
 }
 
-// Hibernated reports whether the instance is stopped, or stopping, with its memory kept.
+// Hibernated reports whether the instance is stopped or stopping, and its memory is saved.
 func (i *Instance) Hibernated() bool { return i.Memory != "" && i.Effective() == WantStopped }

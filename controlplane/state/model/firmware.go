@@ -1,11 +1,11 @@
 package model
 
-// What guests can have beside a BIOS, by the names that hosts give it: proto/agent.proto has
-// them in Boot and HostStatus.
+// The firmware features that guests can have in addition to a BIOS. Hosts use the same names in the Boot and HostStatus
+// messages of proto/agent.proto.
 const (
 	FirmwareUEFI       = "uefi"
 	FirmwareSecureBoot = "secure-boot"
 	FirmwareTPM        = "tpm-2.0"
-	// FirmwareVariables is UEFI whose variables begin as an image says.
+	// FirmwareVariables is UEFI with initial variables from the image.
 	FirmwareVariables = "uefi-variables"
 )

@@ -24,14 +24,14 @@ type CPUOptions struct {
 // The zero value is what hosts without the feature provide: a socket for each vCPU, one queue for each network interface,
 // and no I/O threads.
 type Hardware struct {
-	Cores, Threads int    // of the only socket
+	Cores, Threads int    // the topology of the only socket
 	Nested         string // as in CPUOptions
 	NetQueues      int    // pairs of receive and transmit queues, for each network interface
 	IOThreads      int    // shared by all disks
 
-	CPUModel CPUModel `since:"10"` // needs FeatureCPUModel
+	CPUModel CPUModel `since:"10,optional"` // needs FeatureCPUModel
 
-	Peripherals Peripherals `since:"10"`
+	Peripherals Peripherals `since:"10,optional"`
 }
 
 const (
@@ -66,8 +66,8 @@ type SavedGuest struct {
 // HasSavedGuest reports whether the instance's next boot continues from its own hibernated guest.
 func (i *Instance) HasSavedGuest() bool { return strings.HasPrefix(i.Memory, i.ID+"/") }
 
-// GuestVCPUs is the number of vCPUs that the guest has. CPU options can make it less than VCPUs, which the boot still holds
-// of its host.
+// GuestVCPUs returns the number of vCPUs that the guest has. CPU options can make it less than VCPUs, but the boot
+// still reserves VCPUs on its host.
 func (b *Boot) GuestVCPUs() int {
 	if b.Hardware.Cores == 0 {
 		return b.VCPUs

@@ -24,7 +24,7 @@ type HostedZone struct {
 	VPCs []ZoneVPC
 	// Authorized are the VPCs of other accounts that their owners may associate with the zone.
 	Authorized []ZoneVPC
-	// NameServers are the delegation set of a public zone, without final dots. The NS record began with them.
+	// NameServers are the delegation set of a public zone, without final dots. They are the NS record's initial values.
 	NameServers   []string
 	DelegationSet string // the ID of the reusable set that the zone was created with, if any
 	// Serial increases with every change of the zone's record sets or VPCs. It is not the number in the SOA record, which
@@ -44,8 +44,8 @@ type ZoneVPC struct{ Region, ID string }
 type RecordSet struct {
 	ID   string // RecordSetID
 	Zone string
-	// Account counts the row for the account's quota. It is empty in rows from before schema 15.
-	Account string `since:"15"`
+	// Account is the account whose quota the row counts against. It is empty in rows from before schema 15.
+	Account string `since:"15,optional"`
 
 	Name string
 	Type string // A, AAAA, CNAME, ...
@@ -188,7 +188,7 @@ type DNSHealthCheck struct {
 	ID              string // a UUID
 	Account         string
 	CallerReference string
-	Version         int64  // 1, and one more with each update
+	Version         int64  // starts at 1, and increases with each update
 	Type            string // one of the constants Check...
 	Inverted        bool   // the result is reversed
 	Disabled        bool   // nothing is checked, and the result is healthy before it is inverted

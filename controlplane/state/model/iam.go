@@ -6,16 +6,16 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// The kinds of identities, as they stand in ARNs.
+// The kinds of identities, as they appear in ARNs.
 const (
 	IAMUser  = "user"
 	IAMGroup = "group"
 	IAMRole  = "role"
 )
 
-// Identity is what IAM's policies are attached to: a user, a group or a role.
+// Identity is an IAM user, group or role. Policies are attached to identities.
 type Identity struct {
-	ID      string // unique for good: AIDA..., AGPA... or AROA...
+	ID      string // never reused: AIDA..., AGPA... or AROA...
 	Account string
 	Kind    string // IAMUser, IAMGroup or IAMRole
 	Name    string
@@ -25,12 +25,12 @@ type Identity struct {
 
 	Attached []string        // ARNs of managed policies, sorted
 	Inline   []InlinePolicy  // sorted by name
-	Boundary string          // ARN of a managed policy; empty is none
+	Boundary string          // ARN of the permissions boundary policy; empty if there is none
 	Groups   []string        // ids of a user's groups, sorted
-	Role     RoleDescription // of a role
+	Role     RoleDescription // set only for a role
 }
 
-// RoleDescription is what a role has besides.
+// RoleDescription has the fields that only roles have.
 type RoleDescription struct {
 	Trust       string // the trust policy, with users and roles as unique ids (iam.BindPolicy)
 	Description string
@@ -44,14 +44,14 @@ type InlinePolicy struct {
 	Document string
 }
 
-// ARN names the identity.
+// ARN returns the identity's ARN.
 func (i *Identity) ARN() string {
 	return arn.IAM(i.Account, i.Kind+i.Path+i.Name)
 }
 
-// ManagedPolicy is a policy of an account that can be attached to many identities.
+// ManagedPolicy is a customer managed policy. It can be attached to many identities.
 type ManagedPolicy struct {
-	ID          string // unique for good: ANPA...
+	ID          string // never reused: ANPA...
 	Account     string
 	Name        string
 	Path        string
@@ -59,9 +59,9 @@ type ManagedPolicy struct {
 	Created     time.Time
 	Updated     time.Time
 	Tags        Tags
-	Versions    []PolicyVersion // in the order of their numbers
-	Default     int             // the version that counts
-	Last        int             // the number that was given last
+	Versions    []PolicyVersion // sorted by number
+	Default     int             // the number of the default version
+	Last        int             // the highest version number ever assigned
 }
 
 // PolicyVersion is one version of a managed policy's document. It never changes.
@@ -71,12 +71,12 @@ type PolicyVersion struct {
 	Created  time.Time
 }
 
-// ARN names the policy.
+// ARN returns the policy's ARN.
 func (p *ManagedPolicy) ARN() string {
 	return arn.IAM(p.Account, "policy"+p.Path+p.Name)
 }
 
-// Version returns the version of a number, or nil.
+// Version returns the version with the given number, or nil.
 func (p *ManagedPolicy) Version(number int) *PolicyVersion {
 	for i := range p.Versions {
 		if p.Versions[i].Number == number {
@@ -86,45 +86,45 @@ func (p *ManagedPolicy) Version(number int) *PolicyVersion {
 	return nil
 }
 
-// InstanceProfile gives guests a role.
+// InstanceProfile passes a role to instances.
 type InstanceProfile struct {
-	ID      string // unique for good: AIPA...
+	ID      string // never reused: AIPA...
 	Account string
 	Name    string
 	Path    string
 	Created time.Time
 	Tags    Tags
-	Role    string // the id of its role; empty is none
+	Role    string // the role's ID; empty if there is none
 }
 
-// ARN names the profile.
+// ARN returns the instance profile's ARN.
 func (p *InstanceProfile) ARN() string {
 	return arn.IAM(p.Account, "instance-profile"+p.Path+p.Name)
 }
 
-// ProfileAssociation is by what an instance has its role. Without an ID there is none.
+// ProfileAssociation associates an instance profile with an instance. An empty ID means that there is no association.
 type ProfileAssociation struct {
 	ID      string // iip-assoc-...
-	Profile string // the id of the InstanceProfile, which may be gone
-	ARN     string // of it
+	Profile string // the ID of the InstanceProfile, which may have been deleted
+	ARN     string // the instance profile's ARN
 	Since   time.Time
 }
 
-// ConsoleSession is a browser that somebody is signed in with. What it may do is in its cookie alone.
+// ConsoleSession is a sign-in to the web console from one browser. Its credentials are stored only in its cookie.
 type ConsoleSession struct {
-	ID      string // of its temporary credentials
+	ID      string // the ID of its temporary credentials
 	Account string
 	User    string // root, or a user's name
 	Issued  time.Time
 	Ends    time.Time
-	From    string // address
-	Agent   string // what the browser calls itself
+	From    string // the client's address
+	Agent   string // the browser's User-Agent
 	Ended   bool   // its credentials are refused
 }
 
-// SessionKey seals the tokens of temporary credentials, which have no rows of their own.
+// SessionKey seals the session tokens of temporary credentials. The credentials themselves are not stored in rows.
 type SessionKey struct {
 	ID      string
-	Key     []byte `sealed:"own"` // of AES-256
+	Key     []byte `sealed:"own"` // an AES-256 key
 	Created time.Time
 }

@@ -2,37 +2,38 @@ package model
 
 import "time"
 
-// DiskImport says where the file of a disk is that a snapshot is made of, and how far that is. The zero value is any other
-// snapshot's.
+// DiskImport has the location of the disk file that a snapshot is imported from, and the import's progress. It is zero
+// for snapshots that are not imported.
 type DiskImport struct {
 	URL    string   // http or https
-	Reach  []string // networks that it may be in, besides the internet
-	Place  string   // the bucket that the file is in: a folder's path, or a URL such as s3://bucket?endpoint=https://host
+	Reach  []string // the networks, besides the internet, that the URL may resolve to
+	Place  string   // the file's bucket: a folder's path, or a URL such as s3://bucket?endpoint=https://host
 	Object string   // the file's name in the bucket
-	Digest string   // of an image that the servers have
+	Digest string   // the digest of an image in the servers' image store
 
-	Format   string // that the disk must have; empty: any
-	Bootable bool   // something must be able to boot from it
+	Format   string // the required disk format; empty means any
+	Bootable bool   // the disk must be bootable
 
-	// What follows is written by the lifecycle package.
-	Stage    string // what its host is at, in EC2's words
-	Bytes    int64  // of the file
-	BootMode string // what the disk looks like
-	ISO      bool   `since:"10"` // the file is the image of a CD or DVD
+	// The lifecycle package writes the following fields.
+	Stage    string // the host's current stage, as EC2 names it
+	Bytes    int64  // the file's size
+	BootMode string // the boot mode that was detected on the disk
+	ISO      bool   `since:"10,optional"` // the file is the image of a CD or DVD
 
 	// Upload is the ID of a file that a server received from the web console.
 	Upload string `since:"9"`
 	// ChecksumList is the URL of the published checksums that the file must match.
 	ChecksumList string `since:"9"`
-	// Checksum is the digest that the file must have, such as sha256:... With a ChecksumList, the host reports it at the end.
-	Checksum string `since:"9"`
+	// Checksum is the digest that the file must have, such as sha256:... With a ChecksumList, the host reports the
+	// digest when the import ends.
+	Checksum string `since:"9,optional"`
 
-	OVA OVADisk `since:"10"`
+	OVA OVADisk `since:"10,optional"`
 	// Appliance is reported by the host. The lifecycle package writes it.
-	Appliance Appliance `since:"10"`
+	Appliance Appliance `since:"10,optional"`
 
 	// Grant is set instead of Place if Object is in an S3 bucket.
-	Grant BucketGrant `since:"11"`
+	Grant BucketGrant `since:"11,optional"`
 }
 
 // Verified reports whether the import requires a host with FeatureVerifiedImports.
@@ -61,15 +62,15 @@ type ImageTask struct {
 	Description string
 	Tags        Tags
 
-	// Disks are what is imported, the root first. Arch, BootMode and Platform are the image's that they become.
+	// Disks are the disks to import, root disk first. Arch, BootMode and Platform describe the resulting image.
 	Disks    []TaskDisk
 	Arch     string
-	BootMode string // empty: as the root looks
-	Platform string // Linux or Windows; empty: as an OVA says, or else Linux
+	BootMode string // empty means the mode that is detected on the root disk
+	Platform string // Linux or Windows; empty means the OVA's platform, or else Linux
 
-	// Image is what is exported, or what the import has made.
+	// Image is the exported image, or the image that the import created.
 	Image string
-	// What follows is an export's. SnapshotID or Digest has the image's content.
+	// The following fields are for exports. SnapshotID or Digest identifies the image's content.
 	SnapshotID string
 	Digest     string
 	Format     string // VMDK, VHD, RAW or QCOW2
@@ -77,24 +78,24 @@ type ImageTask struct {
 	Prefix     string
 	Place      string // the bucket, as in DiskImport
 	Object     string
-	Role       string // as its user named it
+	Role       string // as the user specified it
 
-	// What follows is written by the lifecycle package.
-	Host     string // which makes the export
+	// The lifecycle package writes the following fields.
+	Host     string // the host that performs the export
 	State    string
-	Stage    string // what is done, in EC2's words
+	Stage    string // the current stage, as EC2 names it
 	Progress int    // percent
-	Message  string // why it ended, if it was not completed
+	Message  string // why the task ended without completing
 	Ended    time.Time
 
 	// Result describes the image that an import creates. It is zero for EC2's defaults.
-	Result ImportedImage `since:"9"`
+	Result ImportedImage `since:"9,optional"`
 
 	// Grant is set instead of Place if an export goes to an S3 bucket.
-	Grant BucketGrant `since:"11"`
+	Grant BucketGrant `since:"11,optional"`
 }
 
-// ImportedImage is what the mica: tags of an ImportImage request say about the new image.
+// ImportedImage has the new image's settings from the mica: tags of an ImportImage request.
 type ImportedImage struct {
 	Name      string
 	LoginUser string
@@ -105,19 +106,19 @@ type ImportedImage struct {
 // TagLoginUser is the tag of an image that names the user to log in as.
 const TagLoginUser = "mica:login-user"
 
-// Exports reports whether a task is an export that a host has to make.
+// Exports reports whether the task is an export that a host still has to perform.
 func (t *ImageTask) Exports() bool { return t.Object != "" && t.State == TaskActive }
 
 // TaskDisk is a disk of an import.
 type TaskDisk struct {
 	Snapshot    string
-	Given       bool // the snapshot was there before
+	Given       bool // the user supplied an existing snapshot
 	Device      string
 	Description string
-	// Format, URL, Bucket and Key are as the user named them.
+	// Format, URL, Bucket and Key are as the user specified them.
 	Format string
 	URL    string
 	Bucket string
 	Key    string
-	Bytes  int64 // of the file; the lifecycle package's
+	Bytes  int64 // the file's size; the lifecycle package writes it
 }

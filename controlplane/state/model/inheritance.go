@@ -2,7 +2,7 @@ package model
 
 // Inheritance is what an instance's detached volumes pass on to the volumes that are attached in their place.
 type Inheritance struct {
-	ID    string // the instance's
+	ID    string // the instance's ID
 	Disks []FormerDisk
 	// TPM is the state of the instance's TPM, from when its root volume was detached until a guest runs again. At other times
 	// the state is in a file beside the root volume.

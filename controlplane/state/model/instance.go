@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Desired is what an instance should be.
+// Desired is the desired state of an instance.
 type Desired string
 
 // The desired states.
@@ -24,8 +24,8 @@ type MetadataOptions struct {
 	HTTPIPv6     string // disabled or, from schema 11, enabled
 }
 
-// Outcome is what the end of a boot makes of its instance: a guest that powered
-// itself off is stopped or terminated, as its owner asked.
+// Outcome is the desired state that results from the end of a boot. For example, an instance whose guest powered itself
+// off is stopped or terminated, according to its shutdown behavior.
 type Outcome struct {
 	Epoch   int64
 	Desired Desired
@@ -33,25 +33,25 @@ type Outcome struct {
 	At      time.Time
 }
 
-// Placement is what an instance asks of the hosts it is to run on.
+// Placement has an instance's requirements for the hosts that it runs on.
 type Placement struct {
 	Tenancy   string // default (or empty), dedicated or host
-	Affinity  string // default (or empty) or host: only the Dedicated Host it is on
-	HostID    string // h-...: the Dedicated Host that it must be on; empty is any
-	GroupID   string // of a placement group
-	Partition int    // of the group: what it is in, or is to be in; 0 is any
-	// Chosen says that Partition was the scheduler's choice, which the next start
-	// may make again.
+	Affinity  string // default (or empty), or host: it stays on its current Dedicated Host
+	HostID    string // h-...: the required Dedicated Host; empty means any
+	GroupID   string // the placement group's ID
+	Partition int    // its current or requested partition in the group; 0 means any
+	// Chosen means that the scheduler chose Partition. The next start may choose a different partition.
 	Chosen bool
 
-	Accel string // kvm or tcg, as its type asks of the hosts; empty is any
+	Accel string // kvm or tcg, as the instance type requires; empty means any
 
-	// Which capacity reservations it may run in: open (or empty), none, or a Target.
+	// Preference selects the capacity reservations that the instance may run in: open (or empty), or none. Target names
+	// a specific reservation instead.
 	Preference string
 	Target     string // cr-...
 }
 
-// Instance is durable: what the user asked for.
+// Instance is an EC2 instance as the user requested it. The row persists across boots.
 type Instance struct {
 	ID string
 	Owned
@@ -61,9 +61,9 @@ type Instance struct {
 	ImageID        string
 	Type           string
 	Arch           string
-	Platform       string `since:"10"` // of its image: PlatformWindows or empty
+	Platform       string `since:"10,optional"` // from its image: PlatformWindows or empty
 	KeyName        string
-	PublicKey      string // of KeyName, as it was at launch
+	PublicKey      string // the public key of KeyName at launch
 	SubnetID       string
 	VPCID          string
 	Interfaces     []string // ids, primary first
@@ -79,70 +79,69 @@ type Instance struct {
 	CreditSpec     string // standard or unlimited, for burstable types
 	AutoRecovery   string // default (or empty) or disabled
 	ClientToken    string
-	LaunchTime     time.Time // of the latest start
+	LaunchTime     time.Time // the time of the latest start
 	Created        time.Time
 	Tags           Tags
 	HostPrivateDNS string // private DNS name, without the domain
-	// Hostname is how it is named: ip-name or resource-name. Empty, in rows of before there
-	// were others, is ip-name, and ARecord the subnet's.
+	// Hostname is the hostname type: ip-name or resource-name. It is empty in rows from before resource names were
+	// supported. Such an instance uses ip-name, and its subnet's ARecord setting.
 	Hostname string
-	ARecord  bool // its resource name leads to its address
+	ARecord  bool // its resource name resolves to its IPv4 address
 	// AAAARecord means that its resource name also resolves to the first IPv6 address of its primary interface.
 	AAAARecord bool `since:"11"`
 	Placement  Placement
-	// CPUClass is what its type had at its latest start.
+	// CPUClass is the instance type's CPU class at the latest start.
 	CPUClass CPUClass `since:"10"`
-	// Firmware is what its guests start by, for good; none is a BIOS.
-	Firmware []string `since:"2"`
-	// Profile is by what its guests have a role.
+	// Firmware lists the firmware features that its guests boot with. It never changes. Empty means a BIOS.
+	Firmware []string `since:"2,optional"`
+	// Profile is the instance profile association that gives its guests a role.
 	Profile ProfileAssociation `since:"2"`
-	// Hibernation says that it was launched so that it can be hibernated.
+	// Hibernation means that hibernation was enabled at launch.
 	Hibernation bool `since:"4"`
-	// Devices are the host devices that its tag and its type asked for at its latest start, granted devices first.
+	// Devices are the host devices that its tag and its instance type requested at the latest start, granted devices
+	// first.
 	Devices []DeviceNeed `since:"10"`
-	// Store is what its type had at its latest start.
+	// Store is the instance type's instance store at the latest start.
 	Store InstanceStore `since:"4"`
 	// Memory names the saved memory that its next guest continues from: the boot that was hibernated, or a FastLaunch.
 	// It is cleared when that guest runs. See lifecycle's memory.go.
-	Memory string `since:"4"`
+	Memory string `since:"4,optional"`
 	Spot   Spot   `since:"5"`
 	// Saved describes the hibernated guest that Memory names. It is zero if the guest was hibernated before schema 6.
-	Saved SavedGuest `since:"6"`
+	Saved SavedGuest `since:"6,optional"`
 	CPU   CPUOptions `since:"6"`
 	// ImageHardware is the hardware set that its image had at launch. See HardwareSet.
-	ImageHardware string `since:"10"`
+	ImageHardware string `since:"10,optional"`
 	// CDDrives is set when the instance gets its first CD. From then on, all its guests have CD drives.
-	CDDrives bool `since:"10"`
+	CDDrives bool `since:"10,optional"`
 
-	// Desired, Epoch and what belongs to them are written by Run, Start, Stop, Reboot
-	// and TerminateInstances. Epoch numbers the boots; it grows with each start. The
-	// lifecycle package sets ForceStop too when a guest does not go down in time, and
-	// Transition when its host is silent.
+	// RunInstances, StartInstances, StopInstances, RebootInstances and TerminateInstances write Desired, Epoch and the
+	// related fields below. Epoch numbers the boots, and increases with each start. The lifecycle package also sets
+	// ForceStop when a guest does not shut down in time, and Transition when its host does not respond.
 	Desired     Desired
 	DesiredAt   time.Time
 	Epoch       int64
-	LastEpoch   int64 // the highest that a boot was given, those that it never moved to included; 0 is Epoch
+	LastEpoch   int64 // the highest epoch of any boot, including failed migrations; 0 means Epoch
 	ForceStop   bool
-	RebootCount int64 // grows with each RebootInstances; the host compares
+	RebootCount int64 // increases with each RebootInstances; the host reboots the guest when it changes
 	Reason      Reason
 	Transition  string // StateTransitionReason
 
 	// Outcome is written by the lifecycle package.
 	Outcome Outcome
 	// Password is written by the lifecycle package.
-	Password Password `since:"10"`
+	Password Password `since:"10,optional"`
 
-	// Terminated is written by the lifecycle package when all is released; the row is
-	// shown for an hour longer.
+	// Terminated is when all of the instance's resources were released. The lifecycle package writes it. The instance
+	// stays visible for another hour.
 	Terminated time.Time
 }
 
-// Phase is how far a boot has come. It only moves forward.
+// Phase is the progress of a boot. It only moves forward.
 type Phase int
 
-// The phases of a boot. From PhaseAssigned to PhaseRunning they follow the host's
-// work; PhaseEnded means that no process of the guest is left; PhaseReleased that
-// nothing of it is left on the host.
+// The phases of a boot. PhaseAssigned to PhaseRunning follow the host's progress. PhaseEnded means that none of the
+// guest's processes is left. PhaseReleased means that nothing of the boot is left on the host.
 const (
 	PhaseAssigned Phase = iota
 	PhasePreparing
@@ -168,39 +167,38 @@ type EndCause string
 // The causes of a boot's end.
 const (
 	EndNone     EndCause = ""
-	EndAsked    EndCause = "asked"    // stop or terminate
+	EndAsked    EndCause = "asked"    // the instance was stopped or terminated
 	EndPoweroff EndCause = "poweroff" // the guest shut itself down
-	EndCrashed  EndCause = "crashed"  // QEMU died, or the guest's kernel did
-	EndFailed   EndCause = "failed"   // it never ran
-	EndFenced   EndCause = "fenced"   // its host lost touch; it is started again, elsewhere if need be
+	EndCrashed  EndCause = "crashed"  // QEMU or the guest's kernel crashed
+	EndFailed   EndCause = "failed"   // the guest never ran
+	EndFenced   EndCause = "fenced"   // its host lost contact; it is restarted, on another host if necessary
 	// EndRestored: the guest ran when a backup was made, and the restored cloud has not yet found a host for it.
 	EndRestored EndCause = "restored"
-	EndMoved    EndCause = "moved" // another host has the guest, as the boot of a later epoch
-	// EndHost: its host went down, or is going down. It runs again when the host is back. A
-	// host that is going down starts nothing: a boot that it is given waits until it is back.
+	EndMoved    EndCause = "moved" // the guest migrated to another host, as a boot with a later epoch
+	// EndHost: the host went down, or is shutting down. The guest runs again when the host is back. A host that is
+	// shutting down starts no guests, so a boot that is assigned to it waits until then.
 	EndHost EndCause = "host"
-	// EndOutside: it was shut down on its host without Mica, such as by virsh, while the host
-	// stays up; or it shut down and nobody can say who wanted that. It is stopped, and never
-	// terminated.
+	// EndOutside: the guest was shut down outside Mica, such as with virsh, while its host stayed up. It is also the
+	// cause if the origin of a shutdown is unknown. The instance is stopped, and never terminated.
 	EndOutside EndCause = "outside"
 )
 
-// BootEvent is a moment of a boot's timeline.
+// BootEvent is an entry in a boot's timeline.
 type BootEvent struct {
 	Name   string // accepted, committed, placed, image-ready, ...
 	At     time.Time
 	Detail string
 }
 
-// NetworkSize is what an instance type may have of the network. Zero is no bound, except
-// Interfaces, where it says that none can be added while the guest runs.
+// NetworkSize has the network limits of an instance type. A zero bandwidth means no limit. Zero Interfaces means that
+// no interface can be attached while the guest runs.
 type NetworkSize struct {
-	Interfaces   int // at most
-	BaselineMbps int // megabits a second, each way, that it always has
-	BurstMbps    int // and that it has for a while
+	Interfaces   int // the maximum number of network interfaces
+	BaselineMbps int // the baseline bandwidth in each direction, in megabits per second
+	BurstMbps    int // the burst bandwidth, which is available for a limited time
 }
 
-// Boot is one incarnation of an instance on a host. Its epoch is the fencing token.
+// Boot is one run of an instance on a host. Its epoch is the fencing token.
 type Boot struct {
 	ID        string // BootID(instance, epoch)
 	Instance  string
@@ -210,63 +208,65 @@ type Boot struct {
 	MemoryMiB int
 	Network   NetworkSize
 	Created   time.Time
-	Placement string // why this host, as the scheduler said
+	Placement string // the scheduler's reason for choosing this host
 
-	// What it holds besides the host's capacity; given back when it ends.
-	Account     string // whose it is
-	Dedicated   bool   // it shares its host with its account's dedicated boots alone
+	// The following fields are what the boot holds besides host capacity. They are released when the boot ends.
+	Account     string // the instance's owner
+	Dedicated   bool   // it shares its host only with its account's dedicated boots
 	Group       string // placement group
 	Partition   int
-	Reservation string // the capacity reservation with the slot that it has
-	// Devices are the parts of the host that the guest has. They are given back when the host confirms the end.
+	Reservation string // the capacity reservation whose slot it uses
+	// Devices are the host devices that the guest has. They are released when the host confirms that the boot has
+	// ended.
 	Devices []DeviceRef `since:"10"`
 
-	// What follows is written by dispatch, from the host's reports. A report of an old
-	// epoch is refused.
+	// Package dispatch writes the following fields from the host's reports. It refuses a report from an old epoch.
 	Phase      Phase
 	Cause      EndCause
 	Reason     Reason
-	Steps      []BootEvent // in the order they were reported, one a name
+	Steps      []BootEvent // in the order they were reported; each name appears once
 	LastChange time.Time
 
-	// Guarded says that the host's guardian ends the guest when the host's lease has run
-	// out. It never goes back to false.
+	// Guarded means that the host's guardian stops the guest when the host's lease expires. It never changes back to
+	// false.
 	Guarded bool
-	// Impaired says what the running guest lacks of its host, and what to do; empty if nothing.
-	Impaired      string    `since:"2"`
-	ImpairedSince time.Time `since:"2"`
+	// Impaired describes what the host fails to provide to the running guest, and how to fix that. It is empty if there
+	// is no problem.
+	Impaired      string    `since:"2,optional"`
+	ImpairedSince time.Time `since:"2,optional"`
 
 	// Pinning is set if the guest is dedicated. The boot holds those cores and huge pages until it has ended.
 	Pinning Pinning `since:"10"`
 
-	// Move is set on a boot that another host's guest moves to, or did. See lifecycle's
-	// migrate.go, which writes it.
+	// Move is set on a boot that is, or was, the destination of a live migration. See lifecycle's migrate.go, which
+	// writes it.
 	Move Move
 
-	// What follows is written by lifecycle's reschedule.go. Attempts are the hosts that could
-	// not start the guest, for which this boot was placed, oldest first. First says that no
-	// boot before has run: the root volume is made again. Elsewhere says that the boot failed
-	// and the next is to be placed on another host.
-	Attempts  []Attempt `since:"2"`
-	First     bool      `since:"2"`
-	Elsewhere bool      `since:"2"`
+	// Lifecycle's reschedule.go writes the following fields. Attempts are the earlier hosts that could not start the
+	// guest, oldest first. First means that no earlier boot has run, so the root volume is created again. Elsewhere
+	// means that this boot failed, and that the next boot must be placed on another host.
+	Attempts  []Attempt `since:"2,optional"`
+	First     bool      `since:"2,optional"`
+	Elsewhere bool      `since:"2,optional"`
 
-	// Restart is set on a boot that nobody asked for: its instance was to run, and the boot
-	// before it ended. See lifecycle's restart.go, which writes it.
-	Restart Restart `since:"2"`
+	// Restart is set on an automatic restart: the previous boot ended while the instance's desired state was running.
+	// See lifecycle's restart.go, which writes it.
+	Restart Restart `since:"2,optional"`
 
-	// Machine is the machine type that the guest is to be started with, empty for its host's
-	// default; MachineSeen is what it has, if that is another.
-	Machine     string `since:"2"`
-	MachineSeen string `since:"2"`
-	// GuestAgent says that the guest has a channel for qemu-guest-agent. It cannot move to a host that knows none.
-	GuestAgent bool `since:"4"`
-	// Spot says that its room can be taken back. AwaitsRoom says that Spot guests of its host have to end before it begins.
+	// Machine is the machine type to start the guest with. Empty means the host's default. MachineSeen is the machine
+	// type that the host reports for the guest, if that differs.
+	Machine     string `since:"2,optional"`
+	MachineSeen string `since:"2,optional"`
+	// GuestAgent means that the guest has a channel for qemu-guest-agent. Such a guest cannot migrate to a host that
+	// does not support the channel.
+	GuestAgent bool `since:"4,optional"`
+	// Spot means that the boot's capacity can be reclaimed. AwaitsRoom means that Spot guests on its host must end
+	// before this boot can start.
 	Spot       bool `since:"5"`
 	AwaitsRoom bool `since:"5"`
 
-	Hardware Hardware `since:"6"`
-	RunTime  RunTime  `since:"12"`
+	Hardware Hardware `since:"6,optional"`
+	RunTime  RunTime  `since:"12,optional"`
 }
 
 // Attempt is a host that could not start a guest, and why.
@@ -275,50 +275,51 @@ type Attempt struct {
 	Reason Reason
 }
 
-// Restart is why a boot was begun without a user's start, and when its host is given it.
+// Restart records why a boot was created automatically, and when it is sent to its host.
 type Restart struct {
-	Why    string    // what ended the boot before it, for people; empty: a user started it
-	ByHost bool      // it was the host that ended, not the guest
-	Count  int       // how many boots in a row ended soon, or failed, before it; 0 after a host's end
-	After  time.Time // it does not begin before
-	Begun  time.Time // when its host was first sent it; zero: it waits for its turn
+	Why    string    // a description of what ended the previous boot; empty if a user started this boot
+	ByHost bool      // the host went down, not the guest
+	Count  int       // consecutive earlier boots that failed or ended early; 0 after a host went down
+	After  time.Time // the earliest start time
+	Begun  time.Time // when the boot was first sent to its host; zero while it is queued
 }
 
-// Waits reports whether a boot was never sent to its host, as others go first.
+// Waits reports whether the boot is queued, and has not been sent to its host yet.
 func (b *Boot) Waits() bool { return (b.Restart.Why != "" || b.AwaitsRoom) && b.Restart.Begun.IsZero() }
 
-// Move is how a boot came to its host with a running guest.
+// Move describes the live migration that brings a running guest to a boot's host.
 type Move struct {
-	From   string // host; empty: it was started
-	Epoch  int64  // of the boot that moves
-	By     string // who asked
-	Ready  bool   // the host waits for the guest
-	Cancel string // why it is not wanted any more: the source decides whether it is too late
-	Done   bool   // the guest is this boot now
+	From   string // the source host; empty if the boot was started normally
+	Epoch  int64  // the epoch of the source boot
+	By     string // who requested the migration
+	Ready  bool   // the destination host is ready to receive the guest
+	Cancel string // why the migration was cancelled; the source host decides whether that is too late
+	Done   bool   // the guest now belongs to this boot
 }
 
-// Incoming reports whether a guest may still move to this boot.
+// Incoming reports whether a guest may still migrate to this boot.
 func (b *Boot) Incoming() bool { return b.Migrating() && b.Phase < PhaseEnded }
 
-// Migrating reports whether it is of a migration that is not done: its guest never was here.
+// Migrating reports whether the boot is the destination of an unfinished migration. Its guest has never run on this
+// host.
 func (b *Boot) Migrating() bool { return b.Move.From != "" && !b.Move.Done }
 
-// IsFirst reports whether no boot before this one has run; nil is before the first.
+// IsFirst reports whether no earlier boot of the instance has run. It returns true for nil.
 func (b *Boot) IsFirst() bool { return b == nil || b.Epoch <= 1 || b.First }
 
-// NextEpoch is what the instance's next boot is numbered.
+// NextEpoch returns the epoch of the instance's next boot.
 func (i *Instance) NextEpoch() int64 { return max(i.Epoch, i.LastEpoch) + 1 }
 
-// BootID names the boot of an epoch.
+// BootID returns the ID of an instance's boot with the given epoch.
 func BootID(instance string, epoch int64) string { return fmt.Sprintf("%s/%d", instance, epoch) }
 
-// ARN names the instance.
+// ARN returns the instance's ARN.
 func (i *Instance) ARN() string {
 	return i.ARNOf("ec2", "instance/"+i.ID)
 }
 
-// Effective returns what the instance should be once the end of its present boot is
-// taken into account. Terminated wins over all.
+// Effective returns the instance's desired state after applying the Outcome of its current boot. A request to terminate
+// overrides the Outcome.
 func (i *Instance) Effective() Desired {
 	if i.Outcome.Epoch == i.Epoch && i.Outcome.Desired != "" && i.Desired != WantTerminated {
 		return i.Outcome.Desired
@@ -342,8 +343,8 @@ var (
 	StateStopped      = State{80, "stopped"}
 )
 
-// StateOf derives an instance's state from what is wanted of it and from its present
-// boot, which is nil when there never was one.
+// StateOf derives an instance's EC2 state from its desired state and its current boot. The boot is nil if the instance
+// never had one.
 func StateOf(i *Instance, b *Boot) State {
 	gone := b == nil || b.Phase >= PhaseEnded
 	switch i.Effective() {
@@ -364,15 +365,15 @@ func StateOf(i *Instance, b *Boot) State {
 	case b == nil || b.Phase < PhaseRunning || b.Elsewhere || b.Cause == EndRestored:
 		return StatePending
 	case b.Phase == PhaseRunning, b.Phase >= PhaseEnded && b.Cause == EndFenced:
-		return StateRunning // one that its host lost is about to run elsewhere: nobody stops it
+		return StateRunning // a fenced guest is about to restart on another host, so it is not stopping
 	case i.ShutdownAction == "terminate" && b.Cause != EndCrashed && b.Cause != EndFailed:
-		return StateShuttingDown // the guest is going down by itself; control writes the outcome soon
+		return StateShuttingDown // the guest is shutting itself down; package control writes the outcome soon
 	default:
 		return StateStopping
 	}
 }
 
-// StateReasonOf returns the reason to show beside the state, zero if there is none.
+// StateReasonOf returns the instance's state reason, or the zero value if there is none.
 func StateReasonOf(i *Instance) Reason {
 	if i.Desired != WantTerminated && i.Outcome.Epoch == i.Epoch && i.Outcome.Desired != "" {
 		return i.Outcome.Reason

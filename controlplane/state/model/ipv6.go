@@ -9,10 +9,10 @@ import (
 
 // The lengths of IPv6 ranges, as in EC2.
 const (
-	IPv6RangeBits  = 48 // of an IPv6Range
+	IPv6RangeBits  = 48 // an IPv6Range
 	IPv6VPCBits    = 56
 	IPv6SubnetBits = 64
-	IPv6PrefixBits = 80 // of a prefix that is delegated to an interface
+	IPv6PrefixBits = 80 // a prefix that is delegated to an interface
 )
 
 // IPv6Services contains the addresses of the metadata, DNS and time services. No VPC has a block in it.
@@ -30,7 +30,7 @@ type IPv6Range struct {
 type IPv6Block struct {
 	ID   string // vpc-cidr-assoc-... or subnet-cidr-assoc-...
 	CIDR netip.Prefix
-	Pool string // the ipv6pool-ec2-... that the request named; empty for an Amazon-provided block, and for a subnet's
+	Pool string // the ipv6pool-ec2-... in the request; empty for Amazon-provided and subnet blocks
 }
 
 // IPv6CIDRs returns the VPC's IPv6 blocks.
@@ -50,7 +50,7 @@ func (s *Subnet) DualStack() bool { return s != nil && s.IPv6.CIDR.IsValid() }
 // IPv6Address is an IPv6 address of an interface.
 type IPv6Address struct {
 	IP netip.Addr
-	// Chosen means that the user decided the low 64 bits. Otherwise they are random.
+	// Chosen means that the user chose the low 64 bits. Otherwise they are random.
 	Chosen bool
 }
 

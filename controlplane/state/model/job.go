@@ -7,22 +7,23 @@ type Job struct {
 	ID string // job-...
 	Owned
 	Kind string
-	Name string // of what it restores or creates, for people
-	// Subject is the resource that it is about. No other job can begin on a resource in Locks until this job has ended.
+	Name string // the display name of the resource that the job restores or creates
+	// Subject is the resource that the job works on. No other job can begin on a resource in Locks until this job has
+	// ended.
 	Subject string
 	Locks   []string
-	// Delegation is whom its steps act for. User is that caller's ARN.
+	// Delegation is the caller whose permissions the steps use. User is that caller's ARN.
 	Delegation Delegation
 	User       string
 	// Token is the client token of the request that began it.
 	Token   string
 	Created time.Time
 
-	// Data is the kind's plan and what its steps have recorded, as JSON.
+	// Data is the job's plan and the values that its steps have recorded, as JSON. Its format depends on Kind.
 	Data  []byte
 	Steps []JobStep
 	State JobState
-	// Error says why it is being undone or has failed. Result is the ID of what it has created.
+	// Error says why the job is being undone or has failed. Result is the ID of the resource that it created.
 	Error  string
 	Result string
 	Ended  time.Time
@@ -31,13 +32,14 @@ type Job struct {
 // JobStep is one step of a Job.
 type JobStep struct {
 	Name string // stable, because a later release must continue the job
-	Done bool   // and not undone
-	// Waiting says what it waits for. Troubled is since when that has been something that should not last.
+	Done bool   // the step has finished and has not been undone
+	// Waiting describes what the step waits for. Troubled is when it began to wait for a condition that has a time
+	// limit.
 	Waiting  string
 	Troubled time.Time
 }
 
-// JobState is how far a Job is.
+// JobState is the progress of a Job.
 type JobState string
 
 // The states of a job.

@@ -2,38 +2,38 @@ package model
 
 import "time"
 
-// KMSKey is a key of an account in KMS. What it encrypts with is sealed.
+// KMSKey is an account's KMS key. Its key material is sealed.
 type KMSKey struct {
 	ID string // a UUID
 	Owned
 	Description string
 	Created     time.Time
-	// Managed says that the cloud made it for a service, as alias/aws/ebs: its user cannot change it.
+	// Managed means that Mica created the key for a service, such as alias/aws/ebs. The user cannot change it.
 	Managed  bool
 	Disabled bool
-	// Deletion is when it is deleted; zero if it is not to be. Window is how many days that was put off.
+	// Deletion is the scheduled time of deletion, or zero if none is scheduled. Window is the waiting period in days.
 	Deletion time.Time
 	Window   int
 	Policy   string // a document, with users and roles as unique ids (iam.BindPolicy)
 	Tags     Tags
-	// BindsRoot says that Policy also applies to root users. A policy from before schema 15 was written without that in mind.
-	BindsRoot bool `since:"15"`
-	// Materials are what it encrypted with, the newest last. None is ever dropped: each has its number in what
-	// it encrypted.
+	// BindsRoot means that Policy also applies to root users. Policies from before schema 15 were not written for that.
+	BindsRoot bool `since:"15,optional"`
+	// Materials are all versions of the key material, newest last. None is ever removed, because a ciphertext refers to
+	// its material by number.
 	Materials []KMSMaterial
-	// RotateDays is after how many days it gets new material by itself, counted from Rotates; 0: never.
+	// RotateDays is the period of automatic rotation in days, counted from Rotates. 0 disables automatic rotation.
 	RotateDays int
 	Rotates    time.Time
 }
 
-// KMSMaterial is what a key encrypts with for some time.
+// KMSMaterial is one version of a key's material.
 type KMSMaterial struct {
-	Sealed   []byte // by the servers' keys
+	Sealed   []byte // the material, sealed with the servers' keys
 	Made     time.Time
-	OnDemand bool // its user asked for it
+	OnDemand bool // the user requested the rotation
 }
 
-// ARN names the key in the whole cloud.
+// ARN returns the key's ARN.
 func (k *KMSKey) ARN() string {
 	return k.ARNOf("kms", "key/"+k.ID)
 }
@@ -47,7 +47,7 @@ type KMSAlias struct {
 	Created, Updated time.Time
 }
 
-// ARN names the alias in the whole cloud.
+// ARN returns the alias's ARN.
 func (a *KMSAlias) ARN() string { return a.ARNOf("kms", a.Name) }
 
 // KMSGrant lets a principal use a key.
@@ -56,7 +56,7 @@ type KMSGrant struct {
 	Key string
 	Owned
 	Name       string
-	Grantee    string // this and Retiring are in the form of iam.BindPrincipal
+	Grantee    string // Grantee and Retiring have the format of iam.BindPrincipal
 	Retiring   string
 	Operations []string
 	Equals     map[string]string // constraints on the encryption context
@@ -64,8 +64,8 @@ type KMSGrant struct {
 	Created    time.Time
 }
 
-// EBSDefaults are an account's settings for new volumes of a region.
+// EBSDefaults are an account's settings for new volumes in a region.
 type EBSDefaults struct {
-	Encrypted bool   // whether their makers ask for it or not
-	KMSKey    string // ARN; empty: alias/aws/ebs
+	Encrypted bool   // encrypt new volumes even if the request does not ask for it
+	KMSKey    string // an ARN; empty means alias/aws/ebs
 }

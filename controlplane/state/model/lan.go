@@ -16,7 +16,7 @@ type LAN struct {
 	// HostDevices has the exceptions to Device, by host ID. An empty name means that the host lacks the LAN.
 	HostDevices map[string]string
 	VLAN        int      // 802.1Q ID on the device; 0 is untagged
-	Accounts    []string // that may use the LAN, sorted
+	Accounts    []string // the accounts that may use the LAN, sorted
 	Created     time.Time
 }
 
@@ -41,8 +41,8 @@ func (l *LAN) DeviceOn(h *Host) string {
 
 // SubnetLAN ties a subnet to a LAN.
 type SubnetLAN struct {
-	ID  string // of the LAN; empty for an ordinary subnet
-	ARN string // of the LAN's Outpost, which the subnet still shows after the LAN was removed
+	ID  string // the LAN's ID; empty for an ordinary subnet
+	ARN string // the ARN of the LAN's Outpost; the subnet still shows it after the LAN is removed
 	// Enabled means that an interface of the subnet that is attached at DeviceIndex is a local network interface.
 	Enabled     bool
 	DeviceIndex int

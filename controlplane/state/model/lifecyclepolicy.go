@@ -2,31 +2,33 @@ package model
 
 import "time"
 
-// LifecyclePolicy makes snapshots or images by schedules, and deletes old ones.
+// LifecyclePolicy is a Data Lifecycle Manager policy. It creates snapshots or images on schedules, and deletes old
+// ones.
 type LifecyclePolicy struct {
 	ID          string
-	Owned       // no account: the operator's, on the volumes of all
+	Owned       // without an account, it is the operator's policy for the volumes of all accounts
 	Description string
-	Role        string // ARN of whom it acts as; the operator's has none
+	Role        string // the execution role's ARN; empty for the operator's policy
 	Enabled     bool
-	Message     string // why something could not be done last
-	Details     []byte // what it does, as the API has it, in JSON
-	// Default is VOLUME or INSTANCE of a policy on all that lack newer backups; empty: it goes by tags.
+	Message     string // the most recent error
+	Details     []byte // the API's PolicyDetails, in JSON
+	// Default is VOLUME or INSTANCE for a default policy, which covers all such resources without a recent backup. It
+	// is empty for a policy that selects resources by tags.
 	Default  string
 	Created  time.Time
 	Modified time.Time
 	Tags     Tags
-	Runs     []PolicyRun // of its schedules, in their order
+	Runs     []PolicyRun // one for each schedule, in the same order
 	// Place, Key and Saved belong to the operator's backups before schema 7, which turns that policy into a BackupPlan.
 	Place string
 	Key   []byte
 	Saved time.Time
-	// ActsFor is the user or role with whose permissions it creates and deletes its snapshots and images.
-	ActsFor Delegation `since:"8"`
+	// ActsFor is the user or role whose permissions the policy uses to create and delete snapshots and images.
+	ActsFor Delegation `since:"8,optional"`
 }
 
-// PolicyRun is how far a schedule is.
+// PolicyRun is the progress of a schedule.
 type PolicyRun struct {
-	Due   time.Time // when it makes the next
-	After string    // the last target that was done since then; empty: none
+	Due   time.Time // when the schedule next runs
+	After string    // the last target that the current run has processed; empty if there is none
 }

@@ -2,17 +2,17 @@ package model
 
 import "time"
 
-// LogGroup is one of CloudWatch Logs. Its events are not in the state.
+// LogGroup is a log group of CloudWatch Logs. Its events are not stored in the state.
 type LogGroup struct {
-	ID string // random, so that a new group of the same name begins empty
+	ID string // random, so that a new group with the same name starts empty
 	Owned
 	Name    string
 	Created time.Time
-	Days    int // for which events are kept; 0 is for ever
+	Days    int // the retention period; 0 means that events never expire
 	Tags    Tags
 
 	Filters []MetricFilter `since:"5"`
-	// Subscriptions is a list of LogSubscription in JSON: there may be tokens in their URLs.
+	// Subscriptions is a list of LogSubscription in JSON. It is sealed because the URLs may contain tokens.
 	Subscriptions []byte `since:"5" sealed:"own"`
 
 	// InfrequentAccess is the log group class without filters and embedded metrics.
@@ -42,15 +42,15 @@ func (g *LogGroup) DataKey() *LogDataKey {
 	return nil
 }
 
-// MetricFilter makes samples of a group's events as they arrive.
+// MetricFilter creates metric samples from a group's events as they arrive.
 type MetricFilter struct {
 	Name, Pattern string
 	Created       time.Time
-	// Metric has, as the values of its dimensions, the fields that they come from.
+	// Metric is the metric to publish. The value of each dimension names the event field that supplies it.
 	Metric     Metric
 	Value      string // a number, or a field
 	Unit       string
-	Default    float64 // counts for a batch without a match, if HasDefault
+	Default    float64 // published for a batch without a match, if HasDefault is set
 	HasDefault bool
 }
 
@@ -60,15 +60,16 @@ type LogSubscription struct {
 	Created                          time.Time
 }
 
-// ConsoleGroup is the name of the log group that, if an account has it, gets what its guests print on their serial consoles.
+// ConsoleGroup is the name of the log group that receives the serial console output of an account's guests, if the
+// account has such a group.
 const ConsoleGroup = "/mica/console"
 
-// ARN is the group's, without the :* that some answers add.
+// ARN returns the log group's ARN, without the ":*" suffix that some responses add.
 func (g *LogGroup) ARN() string {
 	return g.ARNOf("logs", "log-group:"+g.Name)
 }
 
-// Oldest is the time of the oldest events that the group keeps, in milliseconds since 1970.
+// Oldest returns the time of the oldest events that the group retains, in Unix milliseconds.
 func (g *LogGroup) Oldest(now time.Time) int64 {
 	if g.Days == 0 {
 		return 0
@@ -76,19 +77,19 @@ func (g *LogGroup) Oldest(now time.Time) int64 {
 	return now.AddDate(0, 0, -g.Days).UnixMilli()
 }
 
-// LogStream is the events of one source in a group.
+// LogStream is the sequence of events from one source in a log group.
 type LogStream struct {
-	ID      string // random, as a group's
-	Group   string // its ID
+	ID      string // random, like a group's ID
+	Group   string // the log group's ID
 	Name    string
 	Created time.Time
-	// Account counts the row for the account's quota. It is empty in rows from before schema 15.
-	Account string `since:"15"`
+	// Account is the account whose quota the row counts against. It is empty in rows from before schema 15.
+	Account string `since:"15,optional"`
 }
 
-// LogEvent is a line of a stream. It is no row.
+// LogEvent is one event in a log stream. It is not stored in the state.
 type LogEvent struct {
-	// ID is digits that begin with At, and sort events in the order in which they are shown.
+	// ID is a string of digits that begins with At. IDs sort in the order in which events are returned.
 	ID            string
 	Group, Stream string // their IDs
 	At, Ingested  int64  // milliseconds since 1970
@@ -98,16 +99,17 @@ type LogEvent struct {
 // LogQuery asks for the first or last events of a group in [From, To].
 type LogQuery struct {
 	Group    string
-	Streams  []string // nil is all
+	Streams  []string // nil means all streams
 	From, To int64
-	Contains []string // texts that all are in the message
-	// Beyond is the ID after which to begin, or, Backward, before which; empty is the respective end.
+	Contains []string // strings that must all occur in the message
+	// Beyond is the event ID after which the results start, or before which they start if Backward is set. Empty starts
+	// at the first event, or at the last event if Backward is set.
 	Beyond   string
 	Backward bool
 	Limit    int
 }
 
-// LogExtent is what a stream has.
+// LogExtent summarizes the events that a stream contains.
 type LogExtent struct {
 	Group                        string
 	First, Last, Ingested, Bytes int64

@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// Login is the password by which a user, or the account's root, enters the web console.
+// Login is the web console password of a user or of the account's root user.
 type Login struct {
 	ID      string // store.Key of account and holder
 	Account string
@@ -10,23 +10,23 @@ type Login struct {
 	Hash    string `sealed:"own"` // see package iam's hashPassword
 	Created time.Time
 	Changed time.Time
-	Reset   bool      // another one must be chosen at the next sign-in
-	Old     string    `sealed:"own"` // hashes of earlier ones, the newest first, a line each
-	Used    time.Time // when somebody last signed in with it
+	Reset   bool      // the password must be changed at the next sign-in
+	Old     string    `sealed:"own"` // hashes of earlier passwords, newest first, one on each line
+	Used    time.Time // when the password was last used to sign in
 }
 
-// PasswordPolicy says what an account's passwords have to be.
+// PasswordPolicy has the requirements for an account's passwords.
 type PasswordPolicy struct {
-	Length               int // at least
+	Length               int // the minimum length
 	Symbols, Numbers     bool
 	Uppercase, Lowercase bool
-	UsersChange          bool // users may change their own, whatever their policies say
-	MaxAge               int  // days; 0 is no limit
-	Remember             int  // earlier passwords that cannot be taken again
-	HardExpiry           bool // who let a password grow too old must ask somebody for another one
+	UsersChange          bool // users may change their own password, regardless of their policies
+	MaxAge               int  // days; 0 means no limit
+	Remember             int  // the number of earlier passwords that cannot be reused
+	HardExpiry           bool // an administrator must reset an expired password
 }
 
-// MFADevice makes the codes that are asked for beside a password or a key (RFC 6238).
+// MFADevice generates the TOTP codes (RFC 6238) that are required in addition to a password or an access key.
 type MFADevice struct {
 	ID      string // its serial number, which is an ARN
 	Account string
@@ -35,19 +35,19 @@ type MFADevice struct {
 	Seed    []byte `sealed:"own"`
 	Created time.Time
 	Tags    Tags
-	Holder  string // the id of the user who has it, or root; empty is nobody
+	Holder  string // the ID of the user that it is assigned to, or root; empty if unassigned
 	Enabled time.Time
-	Step    int64 // of the last code that was used: it and those before it count no more
+	Step    int64 // the time step of the last accepted code; codes up to this step are rejected
 	Drift   int64 // steps by which the device's clock is ahead
 }
 
-// OIDCProvider is an issuer of tokens that an account trusts to say who somebody is.
+// OIDCProvider is an OpenID Connect identity provider whose tokens an account trusts.
 type OIDCProvider struct {
 	ID          string // its ARN
 	Account     string
 	URL         string   // without https://
-	Clients     []string // audiences that tokens may be for
-	Thumbprints []string // SHA-1 of certificates by which its servers are known, beside the machine's authorities
+	Clients     []string // the allowed audiences (client IDs)
+	Thumbprints []string // SHA-1 of certificates to trust for its servers, besides the system's CAs
 	Created     time.Time
 	Tags        Tags
 }

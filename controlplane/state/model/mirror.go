@@ -12,7 +12,7 @@ type MirrorTarget struct {
 	Tags        Tags
 }
 
-// MirrorFilter selects the packets that a session mirrors. Its rules are rows of their own.
+// MirrorFilter selects the packets that a session mirrors. Its rules are separate rows.
 type MirrorFilter struct {
 	ID string
 	Owned
@@ -29,10 +29,10 @@ type MirrorRule struct {
 	Egress           bool
 	Number           int
 	Accept           bool
-	Protocol         int // 0 is all
+	Protocol         int // 0 means all protocols
 	Source           netip.Prefix
 	Destination      netip.Prefix
-	SourcePorts      *MirrorPorts // nil is all
+	SourcePorts      *MirrorPorts // nil means all ports
 	DestinationPorts *MirrorPorts
 	Description      string
 	Tags             Tags

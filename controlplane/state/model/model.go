@@ -1,10 +1,8 @@
-// Package model has the rows of the replicated state, their validation, and the
-// functions that derive what users see from them. It imports the standard library
-// only, so that everything may import it.
+// Package model defines the rows of the replicated state, their validation, and the functions that derive user-visible
+// values from them. It imports only the standard library and package arn, so that any package can import it.
 //
-// Every field has one writer. Unless a comment says otherwise that is the API
-// action that made the row or changes it on the user's word. Rows are never changed
-// in place: copy, change, put.
+// Every field has one writer. Unless a comment says otherwise, the writer is the API action that creates the row or
+// changes it at the user's request. Never modify a row in place: copy it, change the copy, and put the copy.
 package model
 
 import (
@@ -16,23 +14,26 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 )
 
-// Owned is what every row of a user carries from the start.
+// Owned is the account and region that a user's row belongs to. It is set when the row is created.
 type Owned struct {
 	Account string // 12 digits
 	Region  string
 }
 
-// OwnedBy reports whether a row is an account's, in a region.
+// OwnedBy reports whether the row belongs to the given account and region.
 func (o Owned) OwnedBy(account, region string) bool {
 	return o.Account == account && o.Region == region
 }
+
+// OwnerOf returns o. Generic code uses it to read the owner of any row that embeds Owned.
+func (o Owned) OwnerOf() Owned { return o }
 
 // ARNOf returns the ARN of one of the owner's resources.
 func (o Owned) ARNOf(service, resource string) string {
 	return arn.Of(service, o.Region, o.Account, resource)
 }
 
-// Tags are a resource's own, by key.
+// Tags are a resource's tag values, by key.
 type Tags map[string]string
 
 // Clone returns a copy that may be changed.
@@ -46,11 +47,11 @@ func (t Tags) Clone() Tags {
 // Reason explains a state: EC2's StateReason.
 type Reason struct {
 	Code    string // such as Server.InternalError or Client.UserInitiatedShutdown
-	Message string // "Code: text"; of a Boot, the host's text alone
+	Message string // "Code: text"; in a Boot, only the host's text
 }
 
-// ReasonFor returns a reason as EC2 shows it: the message begins with the code, once, also
-// where the text has it already.
+// ReasonFor returns a reason as EC2 shows it. The message begins with the code exactly once, even if text already
+// begins with it.
 func ReasonFor(code, text string) Reason {
 	head := code + ": "
 	for strings.HasPrefix(text, head) {
@@ -64,24 +65,24 @@ type Account struct {
 	ID      string // 12 digits
 	Name    string
 	Created time.Time
-	// Metadata has, by region, what new instances take of the metadata service's settings.
+	// Metadata has the default metadata options of new instances, by region.
 	Metadata map[string]MetadataDefaults `since:"2"`
-	// EBS has, by region, how new volumes are encrypted.
+	// EBS has the default encryption settings of new volumes, by region.
 	EBS map[string]EBSDefaults `since:"2"`
-	// Alias is the account's name in IAM; no two accounts have the same.
+	// Alias is the IAM account alias. It is unique among all accounts.
 	Alias string `since:"2"`
-	// Passwords says what passwords of its users have to be; without a Length it is IAM's default.
+	// Passwords is the password policy for the account's users. If its Length is zero, IAM's default policy applies.
 	Passwords PasswordPolicy `since:"2"`
-	// Limited says that quotas of the hosts' own capacity hold for it. Those that were made before
-	// there were any are not, nor is the operator's.
-	Limited bool `since:"2"`
+	// Limited means that the quotas on host capacity apply to the account. It is false for the operator's account, and
+	// for accounts that were created before those quotas existed.
+	Limited bool `since:"2,optional"`
 	// QuotaSchema is the newest schema whose quotas apply to the account. See quota.Quota.Since.
-	QuotaSchema int `since:"15"`
-	// Serial has, by region, whether the serial console of instances may be used; see SerialConsole.
+	QuotaSchema int `since:"15,optional"`
+	// Serial records whether access to the serial console is enabled, by region. See SerialConsole.
 	Serial map[string]bool `since:"2"`
-	// SnapshotSharing has, by region, what of sharing snapshots with all is blocked, in EC2's words.
+	// SnapshotSharing has the state of block public access for snapshots, by region, with EC2's values.
 	SnapshotSharing map[string]string `since:"2"`
-	// AllowedImages has, by region, which images of other accounts it uses.
+	// AllowedImages restricts which images of other accounts the account can use, by region.
 	AllowedImages map[string]AllowedImages `since:"4"`
 
 	// Package accounts writes the remaining fields. See State.
@@ -91,8 +92,8 @@ type Account struct {
 	LastReset time.Time `since:"12"`
 }
 
-// SerialConsole reports whether the serial console of the account's instances in a region may be used: unless somebody
-// forbade it.
+// SerialConsole reports whether the account may use the serial console of its instances in a region. Access is enabled
+// by default.
 func (a *Account) SerialConsole(region string) bool {
 	if a == nil {
 		return true
@@ -101,8 +102,7 @@ func (a *Account) SerialConsole(region string) bool {
 	return on || !said
 }
 
-// MetadataDefaults are an account's MetadataOptions for new instances; what is zero is no
-// preference.
+// MetadataDefaults are an account's default MetadataOptions for new instances. A zero field means no preference.
 type MetadataDefaults struct {
 	HTTPTokens   string
 	HopLimit     int
@@ -117,118 +117,120 @@ type AccessKey struct {
 	Account string
 	User    string // "root", or a user's name
 	Created time.Time
-	// Inactive keys sign nothing.
+	// Inactive keys cannot sign requests.
 	Inactive bool `since:"2"`
-	// Ended is an account's own key that was deleted. The row stays, as the server's configuration
-	// may still name the key, and would bring it back.
+	// Ended marks a deleted key of the account's root user. The row is kept, because the server's configuration may
+	// still name the key and would otherwise create it again.
 	Ended bool `since:"2"`
-	// Used is when it last signed something, to the hour.
+	// Used is when the key last signed a request, accurate to an hour.
 	Used LastUse `since:"2"`
-	// Until is when it stops signing, if another took its place; zero is never.
+	// Until is when the key expires, if another key has replaced it. Zero means never.
 	Until time.Time `since:"2"`
 }
 
-// Good reports whether the key signs requests at a time.
+// Good reports whether the key can sign requests at the given time.
 func (k *AccessKey) Good(now time.Time) bool { return !k.Inactive && !k.Ended && !k.Over(now) }
 
-// Over reports whether the key is gone for good.
+// Over reports whether the key is permanently invalid, because it was deleted or has expired.
 func (k *AccessKey) Over(now time.Time) bool {
 	return k.Ended || !k.Until.IsZero() && !now.Before(k.Until)
 }
 
-// LastUse is when a key or a role was last used, and for what.
+// LastUse records when a key or a role was last used, and for which service and region.
 type LastUse struct {
 	At      time.Time
-	Service string // as signatures name it
+	Service string // the service's signing name
 	Region  string
 }
 
-// Host is a hypervisor host as it registered.
+// Host is a registered hypervisor host.
 type Host struct {
 	ID         string
 	Region     string
 	Zone       string
 	Name       string
-	Arch       string // of its guests: x86_64 or arm64
+	Arch       string // the architecture of its guests: x86_64 or arm64
 	VCPUs      int
 	MemoryMiB  int
 	Hypervisor string     // libvirt or sim
 	Accel      string     // kvm, tcg or sim
-	Underlay   netip.Addr // its address among the hosts, for tunnels between them
-	Storage    string     // of its volumes; hosts with the same name share it. Empty: its own
-	Migration  string     // where its agent takes guests from other hosts; empty: it does not
+	Underlay   netip.Addr // its address for the tunnels between hosts
+	Storage    string     // where its volumes are; hosts with the same value share storage, and empty means local
+	Migration  string     // the address at which its agent accepts live migrations; empty if it accepts none
 	Registered time.Time
-	// Up is written by dispatch: only changes between up and down are logged.
+	// Up is written by package dispatch. Only changes between up and down are written to the log.
 	Up        bool
 	UpChanged time.Time
 
-	// What follows is written by the operator's commands.
-	Rack          string // which hosts fail together; empty is not known
-	VCPURatio     int    // vCPUs given out for each processor; 0 is the cluster's setting
-	MemoryPercent int    // of the memory given out; 0 is the cluster's setting
-	Cordoned      bool   // takes no new boots
-	Draining      bool   // and lets go of those that it has
-	Retiring      bool   `since:"13"` // and its volumes and snapshots move to other hosts
-	RetireProblem string `since:"13"` // why that does not advance
+	// The operator's commands write the following fields.
+	Rack          string // hosts in one rack can fail together; empty means unknown
+	VCPURatio     int    // vCPUs allocated per processor; 0 means the cluster's setting
+	MemoryPercent int    // the allocatable share of memory; 0 means the cluster's setting
+	Cordoned      bool   // accepts no new boots
+	Draining      bool   // also moves its guests to other hosts
+	Retiring      bool   `since:"13"` // also moves its volumes and snapshots to other hosts
+	RetireProblem string `since:"13"` // why retiring makes no progress
 
-	// What follows is what the host last said of itself, rounded: see agent.proto's HostStatus.
-	DiskMiB   int      `since:"2"` // of the storage of its volumes; 0 is not known
-	FreeMiB   int      `since:"2"`
-	GrowthMiB int      `since:"2"` // by which its volumes can still grow
-	Unready   string   `since:"2"` // why no boot can begin there
-	Machines  []string `since:"2"` // machine types that guests can have; none is not known
-	CPU       string   `since:"2"` // guests that see it move to hosts with the same; empty is not known
-	Firmware  []string `since:"2"` // what guests can have there beside a BIOS, such as FirmwareUEFI
-	// Repository is the id of the one where it keeps snapshots; empty: it has none. RepositoryPlace
-	// says where that is, or why there is none.
-	Repository      string `since:"2"`
-	RepositoryPlace string `since:"2"`
+	// The following fields are from the host's last report, rounded. See HostStatus in agent.proto.
+	DiskMiB   int      `since:"2,optional"` // the size of its volume storage; 0 means unknown
+	FreeMiB   int      `since:"2,optional"`
+	GrowthMiB int      `since:"2,optional"` // how much its volumes can still grow
+	Unready   string   `since:"2,optional"` // why the host cannot start guests
+	Machines  []string `since:"2,optional"` // the supported machine types; empty means unknown
+	// CPU identifies the host's processor. A guest that sees this processor can migrate only to hosts with the same
+	// value. Empty means unknown.
+	CPU      string   `since:"2,optional"`
+	Firmware []string `since:"2,optional"` // the supported firmware besides a BIOS, such as FirmwareUEFI
+	// Repository is the ID of the repository in which the host stores snapshots, or empty if it has none.
+	// RepositoryPlace is the repository's location, or the reason why there is no repository.
+	Repository      string `since:"2,optional"`
+	RepositoryPlace string `since:"2,optional"`
 	// LastRepository is the latest Repository that was not empty. It differs while the repository is not mounted.
-	LastRepository string `since:"13"`
-	// LANs says which of the operator's LANs guests can join there.
-	LANs HostLANs `since:"10"`
-	// Edge has its BGP sessions and its way out for IPv6.
-	Edge HostEdge `since:"11"`
+	LastRepository string `since:"13,optional"`
+	// LANs lists the operator's LANs that guests on this host can join.
+	LANs HostLANs `since:"10,optional"`
+	// Edge has the host's BGP sessions and its outbound IPv6 connectivity.
+	Edge HostEdge `since:"11,optional"`
 	// Encryption is the state of its encrypted tunnels.
-	Encryption HostEncryption `since:"11"`
+	Encryption HostEncryption `since:"11,optional"`
 
-	// Nodes is its topology as it registered. VCPUs and MemoryMiB exclude the dedicated cores and all huge pages.
-	// CoresProblem says why a part of its setting dedicated-cpus has no effect.
-	Nodes        []NUMANode `since:"10"`
-	CoresProblem string     `since:"10"`
+	// Nodes is the NUMA topology that the host registered. VCPUs and MemoryMiB exclude the dedicated cores and all huge
+	// pages. CoresProblem says why a part of its setting dedicated-cpus has no effect.
+	Nodes        []NUMANode `since:"10,optional"`
+	CoresProblem string     `since:"10,optional"`
 
-	// Machine is what new guests are started with, so that they can move to all hosts of the
-	// zone. It is written by the control loops, and Failing by the lifecycle package.
-	Machine string  `since:"2"`
-	Failing Failing `since:"2"`
+	// Machine is the machine type of new guests, chosen so that they can migrate to all hosts in the zone. The control
+	// loops write Machine, and the lifecycle package writes Failing.
+	Machine string  `since:"2,optional"`
+	Failing Failing `since:"2,optional"`
 
 	// Processor is what the host last reported. CPUModel is what its new guests get, so that they can migrate to the
 	// zone's other hosts, and CPUModelNested is added for guests with nested virtualization. Package cpumodel writes both.
-	Processor      Processor `since:"10"`
-	CPUModel       CPUModel  `since:"10"`
-	CPUModelNested Words     `since:"10"`
+	Processor      Processor `since:"10,optional"`
+	CPUModel       CPUModel  `since:"10,optional"`
+	CPUModelNested Words     `since:"10,optional"`
 
-	// What follows is as the host registered.
-	TunnelPort int          `since:"2"` // UDP port where tunnels reach it; 0 is not known: VXLAN's own
-	Addresses  []netip.Addr `since:"2"` // all that it has
-	Claimed    Claims       `since:"2"` // its word, where the operator has fixed another; see lifecycle.Claim
-	Changed    string       `since:"2"` // what it said last that was new, and when; for people
-	Disks      int          `since:"2"` // that a guest can have there, its root included; 0: the root alone
-	Transfers  bool         `since:"3"` // it imports and exports disks
-	Features   []string     `since:"4"` // such as FeatureSavedMemory
+	// The following fields are set when the host registers.
+	TunnelPort int          `since:"2,optional"` // its UDP port for tunnels; 0 means unknown, so VXLAN's default
+	Addresses  []netip.Addr `since:"2,optional"` // all of its addresses
+	Claimed    Claims       `since:"2,optional"` // what it reported, if that differs from the values in use; see lifecycle.Claim
+	Changed    string       `since:"2,optional"` // a description of the last change of its Claims, with the time
+	Disks      int          `since:"2,optional"` // the most disks for a guest, including the root; 0 means only the root
+	Transfers  bool         `since:"3,optional"` // it imports and exports disks
+	Features   []string     `since:"4,optional"` // such as FeatureSavedMemory
 }
 
 // Failing records the launches that failed on a host.
 type Failing struct {
-	Launches int    // in a row, that failed there and not for their own fault
-	Why      Reason // of the last one
-	// Until is when the host is to be tried again; no boot is placed there before. It is zero
-	// when the time has come: then boots are placed there one at a time, and Trial is the last.
+	Launches int    // consecutive launches that failed because of the host, not the instance
+	Why      Reason // the reason for the last failure
+	// Until is when the host is tried again. No boot is placed on the host before then. Until is reset to zero at that
+	// time. Boots are then placed on the host one at a time, and Trial is the ID of the latest such boot.
 	Until time.Time
 	Trial string
 }
 
-// Reservation groups the instances of one RunInstances.
+// Reservation groups the instances of one RunInstances request.
 type Reservation struct {
 	ID string
 	Owned
@@ -254,18 +256,18 @@ type Image struct {
 	Name         string
 	Description  string
 	Digest       string // sha256 of the qcow2, in hex: its name in the image store
-	SizeBytes    int64  // of the file
+	SizeBytes    int64  // the file's size
 	VirtualBytes int64
 	Arch         string
 	RootDevice   string // /dev/xvda
-	Platform     string `since:"10"` // PlatformWindows or empty
-	SnapshotID   string // stands for the root volume's content
+	Platform     string `since:"10,optional"` // PlatformWindows or empty
+	SnapshotID   string // represents the root volume's content
 	BootMode     string // legacy-bios, uefi or uefi-preferred
-	SecureBoot   bool   `since:"2"` // its guests start only what is signed
+	SecureBoot   bool   `since:"2"` // its guests boot only signed code
 	// ISO says that Digest, SnapshotID and VirtualBytes describe a CD. Its instances get that CD and an empty root volume.
-	ISO bool `since:"10"`
+	ISO bool `since:"10,optional"`
 	// Hardware is HardwareCompatible, or empty for virtio. The tag TagHardware overrides it: see HardwareSet.
-	Hardware     string `since:"10"`
+	Hardware     string `since:"10,optional"`
 	TPM          string `since:"2"` // v2.0 or empty
 	ENASupport   bool
 	IMDSSupport  string // "v2.0" or empty
@@ -275,44 +277,47 @@ type Image struct {
 	Created      time.Time
 	Deregistered time.Time
 	Tags         Tags
-	// Devices are what its instances have of volumes besides the root.
+	// Devices are the volumes that its instances get in addition to the root volume.
 	Devices []ImageDevice `since:"2"`
-	// Encrypted says that its root's snapshot is.
+	// Encrypted means that the root volume's snapshot is encrypted.
 	Encrypted bool   `since:"2"`
-	Source    string `since:"2"` // digest of the file that was imported, such as sha256:...; empty is not known
-	// Deprecated is when others' lists begin to pass it over; zero is never.
+	Source    string `since:"2,optional"` // digest of the imported file, such as sha256:...; empty means unknown
+	// Deprecated is when the image starts to be omitted from other accounts' listings. Zero means never.
 	Deprecated time.Time `since:"2"`
-	// Protection keeps it from being deregistered, in EC2's words; empty is none, but until then.
+	// Protection is the deregistration protection, with EC2's values. Empty means that protection is disabled, but the
+	// image then stays protected until the cooldown ends at ProtectedUntil.
 	Protection     string    `since:"2"`
 	ProtectedUntil time.Time `since:"2"`
-	// Bin is set of a deregistered one that can be restored.
+	// Bin is set while a deregistered image is in the Recycle Bin and can be restored.
 	Bin Bin `since:"2"`
-	// UefiData is what the variables of its guests' firmware begin as, in EC2's form; empty: as the host's package has them.
-	UefiData []byte `since:"3"`
-	// OfImage is what it was copied from, in OfRegion; OfInstance is the instance that it was made of. At most one is there.
-	OfImage    string `since:"3"`
-	OfRegion   string `since:"3"`
-	OfInstance string `since:"3"`
-	// Root is what RegisterImage said of the root volume. Without a Device it is gp3, as large as the snapshot, and deleted with its instance.
-	Root ImageDevice `since:"4"`
+	// UefiData has the initial UEFI variables of its guests, in EC2's format. If it is empty, guests get the defaults
+	// of the host's firmware package.
+	UefiData []byte `since:"3,optional"`
+	// OfImage is the image in OfRegion that this image was copied from. OfInstance is the instance that this image was
+	// created from. At most one of the two is set.
+	OfImage    string `since:"3,optional"`
+	OfRegion   string `since:"3,optional"`
+	OfInstance string `since:"3,optional"`
+	// Root is the root volume's mapping from RegisterImage. If its Device is empty, the root volume is gp3, has the
+	// snapshot's size, and is deleted with its instance.
+	Root ImageDevice `since:"4,optional"`
 }
 
-// ImageDevice is a volume that the instances of an image get, besides their root.
+// ImageDevice is a volume that the instances of an image get in addition to their root volume.
 type ImageDevice struct {
 	Device              string
 	Shape               VolumeShape
-	SnapshotID          string // empty: it begins empty
+	SnapshotID          string // empty for a blank volume
 	DeleteOnTermination bool
 	Encrypted           bool
-	KMSKey              string // as the image's maker named it; empty: the snapshot's, or the default
+	KMSKey              string // as the image's creator specified it; if empty, the snapshot's or the default key
 }
 
-// ClientToken remembers what a token was first used for, so that asking again gives
-// the first answer.
+// ClientToken records the first request that used an idempotency token, so that a retry gets the same response.
 type ClientToken struct {
-	ID         string // account/region/action/token; the action may have a scope, as ec2:RunInstances.eu-central-1a
+	ID         string // account/region/action/token; the action may be scoped, like ec2:RunInstances.eu-central-1a
 	Parameters string // a digest of the request's parameters
-	Resource   string // the id of what was made, such as a reservation's
-	Response   []byte `sealed:"own"` // the encoded answer
+	Resource   string // the ID of the created resource, such as a reservation
+	Response   []byte `sealed:"own"` // the encoded response
 	At         time.Time
 }

@@ -2,10 +2,11 @@ package model
 
 import (
 	"net/netip"
+	"strconv"
 	"strings"
 )
 
-// The kinds of private names that instances have.
+// The hostname types of instances.
 const (
 	NameByAddress  = "ip-name"       // ip-172-31-0-5
 	NameByResource = "resource-name" // i-...
@@ -32,13 +33,13 @@ func PublicDomain(region string) string {
 	return region + ".compute.amazonaws.com"
 }
 
-// PublicHostname returns the public DNS name of a public address, in full.
+// PublicHostname returns the fully qualified DNS name of a public address.
 func PublicHostname(a netip.Addr, region string) string {
 	return "ec2-" + strings.ReplaceAll(a.String(), ".", "-") + "." + PublicDomain(region)
 }
 
-// ZoneID returns the id of a zone's place, as use1-az1 is of us-east-1a: the region's
-// letters, and the zone's number.
+// ZoneID returns a zone's ID, such as use1-az1 for us-east-1a. It consists of the abbreviated region and the zone's
+// number.
 func ZoneID(zone string) string {
 	region := strings.TrimRight(zone, "abcdefghijklmnopqrstuvwxyz")
 	short := ""
@@ -56,7 +57,7 @@ func ZoneID(zone string) string {
 	}
 	number := "1"
 	if letter := strings.TrimPrefix(zone, region); letter != "" {
-		number = string('1' + rune(letter[0]-'a'))
+		number = strconv.Itoa(1 + int(letter[0]-'a'))
 	}
 	return short + "-az" + number
 }

@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-// DefaultNetwork remembers what an account was given in a region without asking: what
-// its owner deleted does not come back by itself.
+// DefaultNetwork records the default VPC and subnets that were created automatically for an account in a region, so
+// that they are not created again after the owner deletes them.
 type DefaultNetwork struct {
 	ID    string   // Account/Region
-	Zones []string // that got a default subnet, sorted
+	Zones []string // the zones that got a default subnet, sorted
 }
 
 // VPC is a virtual network.
@@ -36,7 +36,7 @@ type CIDRBlock struct {
 	CIDR netip.Prefix
 }
 
-// CIDRs are all blocks of the VPC, the primary one first.
+// CIDRs returns all IPv4 blocks of the VPC, primary block first.
 func (v *VPC) CIDRs() []netip.Prefix {
 	out := []netip.Prefix{v.CIDR}
 	for _, b := range v.Secondary {
@@ -54,11 +54,11 @@ type Subnet struct {
 	CIDR        netip.Prefix // invalid in an IPv6-only subnet
 	Default     bool         // DefaultForAz
 	MapPublicIP bool
-	// Hostname is how instances are named: ip-name or resource-name. ARecord answers for
+	// Hostname is the hostname type of new instances: ip-name or resource-name. ARecord enables DNS A records for
 	// resource names.
-	Hostname string // empty is ip-name
+	Hostname string // empty means ip-name
 	ARecord  bool   // EnableResourceNameDnsARecord
-	VNI      int    // VXLAN network identifier, one for each subnet of the cluster
+	VNI      int    // VXLAN network identifier, unique among the cluster's subnets
 	Created  time.Time
 	Tags     Tags
 
@@ -74,8 +74,8 @@ type Subnet struct {
 type Route struct {
 	Destination netip.Prefix
 	PrefixList  string // pl-...
-	// Target is "local", or what the packets go to: igw-..., nat-..., pcx-..., eni-... or
-	// eigw-.... It may be gone by now: then the route is a blackhole.
+	// Target is "local", or the ID of the route's target, such as igw-..., nat-..., pcx-..., eni-... or eigw-.... If
+	// the target has been deleted, the route is a blackhole.
 	Target string
 	Origin string // CreateRouteTable, CreateRoute
 
@@ -96,7 +96,7 @@ type RouteTable struct {
 	Propagating []string `since:"9"`
 }
 
-// InternetGateway joins a VPC to what is outside.
+// InternetGateway connects a VPC to the outside network.
 type InternetGateway struct {
 	ID string
 	Owned
@@ -104,23 +104,23 @@ type InternetGateway struct {
 	Tags Tags
 }
 
-// ACLEntry is a rule of a network ACL. The last one of each direction, number 32767,
-// denies all, is always there, and is not among a row's entries.
+// ACLEntry is a rule of a network ACL. Each direction ends with an implicit rule, number 32767, that denies all
+// traffic. That rule is not stored in the row's entries.
 type ACLEntry struct {
 	Number   int
 	Egress   bool
 	Protocol string // a number, "-1" for all
 	Allow    bool
 	CIDR     netip.Prefix
-	FromPort int // of TCP and UDP; both 0 without ports
+	FromPort int // for TCP and UDP; both ports are 0 for other protocols
 	ToPort   int
-	ICMPType int // of ICMP; -1 is any
+	ICMPType int // for ICMP; -1 means any
 	ICMPCode int
 
 	IPv6CIDR netip.Prefix `since:"9"` // instead of CIDR
 }
 
-// NetworkACL is a stateless filter of subnets.
+// NetworkACL is a stateless packet filter for subnets.
 type NetworkACL struct {
 	ID string
 	Owned
@@ -139,7 +139,7 @@ type DHCPOptions struct {
 	Tags   Tags
 }
 
-// SecurityGroup is a named set of rules; the rules are rows of their own.
+// SecurityGroup is a named set of rules. The rules are separate rows.
 type SecurityGroup struct {
 	ID string
 	Owned
@@ -157,12 +157,12 @@ type SecurityRule struct {
 	Group    string
 	Egress   bool
 	Protocol string       // "-1", "tcp", "udp", "icmp", "icmpv6" or a number, as EC2 shows it
-	FromPort int          // -1 where there are none; the type for ICMP
+	FromPort int          // -1 if the protocol has no ports; the type for ICMP
 	ToPort   int          // the code for ICMP
 	CIDR     netip.Prefix // the zero Prefix if Source, PrefixList or IPv6CIDR is set
 	Source   string       // a security group's id, in this VPC or a peered one
-	// SourceAccount and SourceVPC are the source group's if that is in another VPC: both
-	// are shown after the group is gone.
+	// SourceAccount and SourceVPC are the source group's account and VPC, if that group is in another VPC. Both are
+	// still shown after the group is deleted.
 	SourceAccount string
 	SourceVPC     string
 	PrefixList    string // pl-...
@@ -177,17 +177,19 @@ type SecurityRule struct {
 type Interface struct {
 	ID string
 	Owned
-	VPC                 string
-	Subnet              string
-	Zone                string
-	Description         string
-	MAC                 string // lower case, with colons
-	PrivateIP           netip.Addr
-	PublicIP            netip.Addr // of PrivateIP: an Elastic IP's or one for the time it runs; the zero Addr if it has none now
-	AutoPublicIP        bool       // takes a public address at each start
-	Secondary           []PrivateAddress
-	Kind                string   // interface (or empty), or nat_gateway or ec2_instance_connect_endpoint, which alone may change it
-	Groups              []string // ids, in the order asked for
+	VPC          string
+	Subnet       string
+	Zone         string
+	Description  string
+	MAC          string // lower case, with colons
+	PrivateIP    netip.Addr
+	PublicIP     netip.Addr // PrivateIP's Elastic IP or auto-assigned address; the zero Addr if it has none now
+	AutoPublicIP bool       // it gets a public address at each start
+	Secondary    []PrivateAddress
+	// Kind is interface (or empty), or the type of the resource that manages the interface, such as nat_gateway or
+	// ec2_instance_connect_endpoint. Only that resource may change the interface.
+	Kind                string
+	Groups              []string // security group IDs, in the requested order
 	SourceDestCheck     bool
 	Instance            string
 	DeviceIndex         int
@@ -197,11 +199,11 @@ type Interface struct {
 	Created             time.Time
 	Tags                Tags
 
-	// Arriving is set with an attachment to a guest that is there, and taken away by the
-	// lifecycle package when the host says that the guest has the interface.
+	// Arriving is set when the interface is attached to an existing guest. The lifecycle package clears it when the
+	// host reports that the guest has the interface.
 	Arriving bool
-	// Leaving is what DetachNetworkInterface asked of the guest; the attachment ends when the
-	// host says that it is so.
+	// Leaving is the kind of detachment that DetachNetworkInterface requested. The attachment ends when the host
+	// reports that the interface is detached.
 	Leaving Leaving
 
 	Tracking ConnectionTracking `since:"9"`
@@ -214,17 +216,17 @@ type Interface struct {
 	PrimaryIPv6  bool           `since:"11"` // the first of IPv6 is the primary address, which cannot be unassigned
 }
 
-// Leaving is how an interface is to leave a guest.
+// Leaving says how an interface is being detached from a guest.
 type Leaving string
 
-// The ways for an interface to leave.
+// The kinds of detachment.
 const (
 	LeaveNot    Leaving = ""
-	LeaveAsked  Leaving = "asked"  // the guest is asked to let it go
-	LeaveForced Leaving = "forced" // and its packets are stopped at once, whatever the guest does
+	LeaveAsked  Leaving = "asked"  // the guest is asked to release the interface
+	LeaveForced Leaving = "forced" // in addition, its traffic is stopped at once, whatever the guest does
 )
 
-// The states of an attachment, as EC2 names them. One that is detached is not there.
+// The states of an attachment, as EC2 names them. There is no detached state, because the attachment is then removed.
 const (
 	Attaching = "attaching"
 	Attached  = "attached"
@@ -247,7 +249,7 @@ func (i *Interface) AttachmentState() string {
 // PrivateAddress is a secondary private address of an interface.
 type PrivateAddress struct {
 	IP     netip.Addr
-	Public netip.Addr // of an Elastic IP; the zero Addr if it has none
+	Public netip.Addr // the associated Elastic IP; the zero Addr if there is none
 }
 
 // PrivateIPs are all private addresses of the interface, the primary one first. It has none in an IPv6-only subnet.
@@ -276,17 +278,16 @@ func (i *Interface) PublicIPs() []netip.Addr {
 	return out
 }
 
-// ElasticIP is a public address that an account keeps. While it is associated, the
-// interface has it too, in PublicIP or with a secondary address: both are written in one
-// transaction.
+// ElasticIP is a public address that is allocated to an account. While it is associated, it is also stored in the
+// interface's PublicIP or in one of its secondary addresses. Both rows are written in one transaction.
 type ElasticIP struct {
 	ID string // eipalloc-...
 	Owned
 	PublicIP    netip.Addr
-	Association string     // eipassoc-...; empty when it is free
+	Association string     // eipassoc-...; empty if it is not associated
 	Interface   string     // eni-..., of an instance or of a NAT gateway
-	PrivateIP   netip.Addr // of the interface
-	PTR         string     // name in reverse DNS; empty is the address's own
+	PrivateIP   netip.Addr // the interface's private address that it is associated with
+	PTR         string     // the reverse DNS name; empty means the default name
 	Created     time.Time
 	Tags        Tags
 }
@@ -297,21 +298,21 @@ const (
 	NATAvailable = "available"
 	NATFailed    = "failed"
 	NATDeleting  = "deleting"
-	NATDeleted   = "deleted" // shown for an hour longer
+	NATDeleted   = "deleted" // stays visible for another hour
 )
 
-// NATGateway lets a VPC's interfaces without public addresses reach what is outside. One
-// host does its work at a time. An instance connect endpoint is such a row too, in a table of its own: it lets
-// somebody outside reach the VPC's interfaces. So is a node of a load balancer.
-type NATGateway struct {
+// NetworkNode is a service that one host at a time runs behind the service's own network interface. Five tables have such
+// rows: NAT gateways, EC2 Instance Connect endpoints, the nodes of load balancers and of VPC endpoints, and the target
+// networks of Client VPN endpoints.
+type NetworkNode struct {
 	ID string // nat-...
 	Owned
 	VPC       string
 	Subnet    string
 	Private   bool   // ConnectivityType private: it translates to its private address
-	Interface string // eni-..., of Kind nat_gateway: its addresses
-	// What it was made with, for when the interface is gone.
-	Allocation string // of the Elastic IP; empty for a private one
+	Interface string // eni-..., with Kind nat_gateway; it holds the gateway's addresses
+	// Allocation, PublicIP and PrivateIP are the values at creation. They are kept for after the interface is deleted.
+	Allocation string // the Elastic IP's allocation ID; empty for a private gateway
 	PublicIP   netip.Addr
 	PrivateIP  netip.Addr
 	Created    time.Time
@@ -320,12 +321,12 @@ type NATGateway struct {
 	Tags       Tags
 
 	// Host and State are written by the lifecycle package.
-	Host  string // which does its work; empty while none can
+	Host  string // the host that runs the gateway; empty while no host can
 	State string
 
 	Balancer string `since:"5"` // the ARN of a node's load balancer
-	// Rescued is when a node last left a host that had fallen silent.
-	Rescued time.Time `since:"5"`
+	// Rescued is when a node was last moved off a host that had stopped responding.
+	Rescued time.Time `since:"5,optional"`
 
 	Endpoint string `since:"9"` // the VPC endpoint of a row of the table EndpointNodes
 	// ServiceBalancer is the ARN of the load balancer that a node of a PrivateLink endpoint leads to, and LinkAddress is that
@@ -353,21 +354,21 @@ const (
 	PeeringFailed   = "failed"
 )
 
-// Peering joins two VPCs. Both sides' owners see it.
+// Peering is a VPC peering connection. The owners of both VPCs can see it.
 type Peering struct {
 	ID string // pcx-...
 	Owned
-	Requester PeeringSide // its owner's
+	Requester PeeringSide // the side of the connection's owner
 	Accepter  PeeringSide
 	State     string
 	Message   string
 	Created   time.Time
-	Expires   time.Time // of a request
+	Expires   time.Time // when a pending request expires
 	Changed   time.Time
 	Tags      Tags
 }
 
-// Other returns the side of a peering that is not a VPC's, nil if the VPC is not in it.
+// Other returns the side opposite to the given VPC, or nil if the VPC is not part of the connection.
 func (p *Peering) Other(vpc string) *PeeringSide {
 	switch vpc {
 	case p.Requester.VPC:
@@ -384,45 +385,47 @@ type PrefixEntry struct {
 	Description string
 }
 
-// PrefixList is a managed prefix list. Its latest version is in force wherever it is named.
+// PrefixList is a managed prefix list. All references to it use its latest version.
 type PrefixList struct {
 	ID string // pl-...
 	Owned
 	Name       string
 	MaxEntries int
 	Version    int64
-	Entries    []PrefixEntry           // of the latest version, in order
+	Entries    []PrefixEntry           // the latest version's entries, in order
 	History    map[int64][]PrefixEntry // earlier versions
 	Created    time.Time
 	Tags       Tags
-	State      string `since:"2"` // of the last change, as EC2 has it; empty is not known
-	IPv6       bool   `since:"9"` // the entries are IPv6 blocks
+	State      string `since:"2,optional"` // the last change's state, as in EC2; empty means unknown
+	IPv6       bool   `since:"9"`          // the entries are IPv6 blocks
 }
 
-// FlowLog writes down what flows at interfaces, in EC2's format, on the hosts where they are.
+// FlowLog records the traffic of network interfaces in EC2's format. Each host records the traffic of its own
+// interfaces.
 type FlowLog struct {
 	ID string // fl-...
 	Owned
 	Resource    string // vpc-..., subnet-... or eni-...
 	Traffic     string // ACCEPT, REJECT or ALL
 	Destination string // the folder below each host's flow log folder: account, type, name
-	// What the user said, to show: the type is cloud-watch-logs or s3.
+	// DestinationType, LogGroup and LogDestination are as the user specified them, for display. The type is
+	// cloud-watch-logs or s3.
 	DestinationType string
 	LogGroup        string
 	LogDestination  string // an ARN
-	Format          string // EC2's format string; empty is the default
-	Interval        int    // seconds of an aggregation: 60 or 600
+	Format          string // EC2's format string; empty means the default format
+	Interval        int    // the aggregation interval in seconds: 60 or 600
 	Created         time.Time
 	Tags            Tags
-	// Roles to deliver as, which nothing here needs: kept to show.
+	// Role and CrossAccountRole are the delivery roles. Mica does not need them, and stores them only for display.
 	Role             string `since:"2"`
 	CrossAccountRole string `since:"2"`
 
 	// Grant is set if LogDestination is an S3 bucket.
-	Grant BucketGrant  `since:"11"`
+	Grant BucketGrant  `since:"11,optional"`
 	Files FlowLogFiles `since:"11"`
 	// Fault says why the last delivery to the bucket failed. Package delivery writes it.
-	Fault string `since:"11"`
+	Fault string `since:"11,optional"`
 }
 
 // EgressOnlyGateway lets a VPC's interfaces open IPv6 connections to the outside, and accepts none from there.
@@ -433,7 +436,7 @@ type EgressOnlyGateway struct {
 	Tags Tags
 }
 
-// CIDRReservation keeps addresses of a subnet from being given out by themselves.
+// CIDRReservation excludes a range of a subnet's addresses from automatic assignment.
 type CIDRReservation struct {
 	ID string // scr-...
 	Owned

@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// Parameter is a name in the Parameter Store, with what all of its versions share.
+// Parameter is a Parameter Store parameter. It has the fields that all of its versions share.
 type Parameter struct {
 	ID string // store.Key of account, region and name
 	Owned
 	Name   string
-	Type   string // of the newest version: String, StringList or SecureString
+	Type   string // the newest version's type: String, StringList or SecureString
 	Newest int    // its latest version; the first is 1
 	Tags   Tags
 }
@@ -22,12 +22,12 @@ type ParameterVersion struct {
 	Number      int
 	Value       string `sealed:"own"`
 	Description string
-	Pattern     string // AllowedPattern, a regular expression; empty is none
+	Pattern     string // AllowedPattern, a regular expression; may be empty
 	DataType    string // text, aws:ec2:image or, from schema 9, aws:ssm:integration
 	Tier        string // Standard or Advanced
 	Labels      []string
 	Written     time.Time
-	By          string // ARN of who wrote it
+	By          string // the ARN of the user who wrote the version
 
 	// Type is set once the parameter has changed to another type. Empty means the parameter's type.
 	Type string `since:"9"`

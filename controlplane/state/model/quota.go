@@ -2,12 +2,12 @@ package model
 
 import "time"
 
-// Quota is what an account was granted of something in a region, beyond or below what all have.
+// Quota is an account's quota in a region, if it is higher or lower than the default.
 type Quota struct {
 	ID string // store.Key of account, region and name
 	Owned
-	Name    string // vcpus-standard
-	Granted bool   // Limit holds; else the row has tags alone
+	Name    string // such as vcpus-standard
+	Granted bool   // Limit applies; otherwise the row only stores tags
 	Limit   int
 	Tags    Tags
 }
@@ -19,7 +19,7 @@ type QuotaRequest struct {
 	Name    string
 	Wanted  int
 	Status  string // PENDING, APPROVED or DENIED
-	By      string // ARN of who asked
+	By      string // the requester's ARN
 	Created time.Time
 	Updated time.Time
 }

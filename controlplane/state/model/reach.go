@@ -5,24 +5,24 @@ import (
 	"time"
 )
 
-// InsightsPath is a question whether one thing can reach another.
+// InsightsPath is a Reachability Analyzer path. It asks whether a source can reach a destination.
 type InsightsPath struct {
 	ID string // nip-...
 	Owned
 	Source      string // i-..., eni-... or igw-...
-	Destination string // the same, or empty
+	Destination string // the same kinds of ID as Source, or empty
 	Protocol    string // tcp or udp
-	// AtSource is the packet when it leaves the source, as far as it is said.
+	// AtSource has the specified header fields of the packet when it leaves the source.
 	AtSource Header
-	// AtDestination is the packet when it comes to the destination, as far as it is said.
+	// AtDestination has the specified header fields of the packet when it arrives at the destination.
 	AtDestination Header
-	// Filters says that the request had filters, rather than addresses.
+	// Filters means that the request used FilterAtSource or FilterAtDestination instead of addresses.
 	Filters bool
 	Created time.Time
 	Tags    Tags
 }
 
-// InsightsAnalysis is the answer to an InsightsPath as things were then.
+// InsightsAnalysis is the result of analyzing an InsightsPath at the time Started.
 type InsightsAnalysis struct {
 	ID string // nia-...
 	Owned
@@ -32,16 +32,16 @@ type InsightsAnalysis struct {
 	Tags    Tags
 }
 
-// Header is what matters of a packet. Zero values are what is not said, or not there.
+// Header has the packet header fields that affect reachability. A zero field is unspecified or absent.
 type Header struct {
 	Source      netip.Addr
 	Destination netip.Addr
 	Protocol    string // tcp, udp, icmp, or a number
-	FromPort    int    // the source's
-	ToPort      int    // the destination's
+	FromPort    int    // the source port
+	ToPort      int    // the destination port
 }
 
-// Back is the header of the answer.
+// Back returns the header of the reply packet.
 func (h Header) Back() Header {
 	h.Source, h.Destination, h.FromPort, h.ToPort = h.Destination, h.Source, h.ToPort, h.FromPort
 	return h
@@ -60,28 +60,28 @@ const (
 	HopPeering    = "vpc-peering-connection"
 )
 
-// Hop is a component that a packet meets, and what decides there.
+// Hop is a component on a packet's path, with the rule, entry or route that applies there.
 type Hop struct {
 	Kind   string
 	ID     string
 	VPC    string
 	Subnet string
-	Egress bool // of groups and ACLs
+	Egress bool // the direction, for security groups and network ACLs
 	Header Header
-	Rule   SecurityRule // its ID is empty if none is
-	Entry  ACLEntry     // its Number is 0 if none is
-	Route  Route        // its Target is empty if none is
+	Rule   SecurityRule // its ID is empty if no rule applies
+	Entry  ACLEntry     // its Number is 0 if no entry applies
+	Route  Route        // its Target is empty if no route applies
 }
 
-// Obstacle is why a packet does not get further: one of EC2's explanation codes.
+// Obstacle is the reason why a packet is blocked. Code is one of EC2's explanation codes.
 type Obstacle struct {
 	Code   string
-	Hop    Hop      // where
-	Groups []string // that have no rule for it
-	Return bool     // it stops the answer
+	Hop    Hop      // where the packet is blocked
+	Groups []string // the security groups that have no rule for the packet
+	Return bool     // the reply is blocked
 }
 
-// Reachability is a walk and how it ends.
+// Reachability is the result of tracing a packet and its reply: their hops, and any obstacles.
 type Reachability struct {
 	Found     bool
 	Forward   []Hop

@@ -20,9 +20,10 @@ const RebalanceSettingsID = "rebalance"
 // RebalanceTag, with the value "off", keeps rebalancing from moving an instance.
 const RebalanceTag = "mica:rebalance"
 
-// RebalanceMove records a migration that rebalancing started. It outlives the boots, and is the loop's only memory.
+// RebalanceMove records a migration that rebalancing started. It outlives the boots, and is the only state that the
+// loop keeps.
 type RebalanceMove struct {
-	ID       string // of the boot that the guest moves to
+	ID       string // the ID of the boot that the guest migrates to
 	Instance string
 	Zone     string
 	From, To string // host IDs

@@ -2,44 +2,45 @@ package model
 
 import "time"
 
-// Bin says since when something is in the recycle bin, and until when. The zero value is not there.
+// Bin records when a resource entered the Recycle Bin and when it leaves. It is zero for a resource that is not in the
+// Recycle Bin.
 type Bin struct{ Entered, Leaves time.Time }
 
-// Holds reports whether the thing is in the bin.
+// Holds reports whether the resource is in the Recycle Bin.
 func (b Bin) Holds() bool { return !b.Leaves.IsZero() }
 
-// What retention rules are about, in the recycle bin's words.
+// The resource types of retention rules, as the Recycle Bin API names them.
 const (
 	RetainSnapshots = "EBS_SNAPSHOT"
 	RetainImages    = "EC2_IMAGE"
 	RetainVolumes   = "EBS_VOLUME"
 )
 
-// RetentionRule puts what its user deletes into the recycle bin for some days.
+// RetentionRule keeps an account's deleted resources in the Recycle Bin for a number of days.
 type RetentionRule struct {
 	ID string
 	Owned
 	Description  string
 	ResourceType string // such as RetainSnapshots
-	// Of are the tags by which it chooses: one of them is enough. None: all of the region.
+	// Of selects the resources that have at least one of these tags. If it is empty, the rule covers the whole region.
 	Of      []TagPair
 	Days    int
 	Created time.Time
 	Tags    Tags
 
-	// UnlockDays is how long a locked rule takes to be unlocked; 0: it is not locked. Unlocks is when
-	// it is, once that was asked for.
+	// UnlockDays is the unlock delay of a locked rule, or 0 if the rule is not locked. Unlocks is when the delay ends.
+	// It is set when the user requests the unlock.
 	UnlockDays int
 	Unlocks    time.Time
 }
 
-// TagPair is a tag's key and value. A rule's may lack the value: then any will do.
+// TagPair is a tag's key and value. If a rule omits the value, AnyValue is set and any value matches.
 type TagPair struct {
 	Key, Value string
 	AnyValue   bool
 }
 
-// In reports whether one of some tags is the pair.
+// In reports whether any of the tags matches the pair.
 func (p TagPair) In(tags Tags) bool {
 	v, ok := tags[p.Key]
 	return ok && (p.AnyValue || v == p.Value)

@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// RootTaskState is how far the replacement of a root volume is, in EC2's words.
+// RootTaskState is the state of a root volume replacement, as EC2 names it.
 type RootTaskState string
 
 // The states of a replacement.
@@ -10,29 +10,29 @@ const (
 	RootTaskPending    RootTaskState = "pending"
 	RootTaskInProgress RootTaskState = "in-progress"
 	RootTaskSucceeded  RootTaskState = "succeeded"
-	RootTaskFailed     RootTaskState = "failed" // the instance has its old root volume
+	RootTaskFailed     RootTaskState = "failed" // the instance keeps its old root volume
 )
 
-// RootTask replaces the root volume of an instance that runs.
+// RootTask replaces the root volume of a running instance.
 type RootTask struct {
 	ID string // replacevol-...
 	Owned
 	Instance string
-	// Snapshot or Image is what was asked for; without both the volume is to be as at the instance's launch.
+	// Snapshot or Image is the requested source. If both are empty, the volume is restored to its state at launch.
 	Snapshot       string
 	Image          string
 	DeleteReplaced bool
 	Tags           Tags
 	Created        time.Time
 
-	Old, New string // volumes
-	// LaunchDigest and LaunchSnapshot are what the instance's first root volume began as.
+	Old, New string // volume IDs
+	// LaunchDigest and LaunchSnapshot identify the initial content of the instance's first root volume.
 	LaunchDigest, LaunchSnapshot string
 
-	// What follows is written by the lifecycle package.
+	// The lifecycle package writes the following fields.
 	State RootTaskState
 	Ended time.Time
 }
 
-// Busy reports whether the instance is still to get its new root volume.
+// Busy reports whether the replacement is in progress.
 func (t *RootTask) Busy() bool { return t.State == RootTaskInProgress }

@@ -4,17 +4,18 @@ import (
 	"time"
 )
 
-// This file has the settings of a ScalingGroup that are more than a value.
+// This file has the structured settings of a ScalingGroup.
 
-// MixedPolicy has a group launch several types, on demand and as Spot instances.
+// MixedPolicy is a mixed instances policy. It lets a group launch several instance types, as On-Demand and Spot
+// instances.
 type MixedPolicy struct {
-	Request       string         // JSON, as it is shown; empty if the group has none
-	Options       []LaunchOption // the preferred one first
-	Base, Percent int            // on demand: so many units, and this share of the rest
+	Request       string         // JSON, as the API returns it; empty if the group has no policy
+	Options       []LaunchOption // in order of preference
+	Base, Percent int            // the On-Demand base capacity in units, and the On-Demand percentage above it
 	MaxPrice      string
 }
 
-// LaunchOption is one sort of instance of a MixedPolicy. What is zero is the group's.
+// LaunchOption is one override of a MixedPolicy. For a zero field, the group's value applies.
 type LaunchOption struct {
 	Type   string
 	Weight int
@@ -24,31 +25,32 @@ type LaunchOption struct {
 	Image        string `since:"9"` // replaces the image of the launch template
 }
 
-// WarmPool keeps instances ready that are not in service.
+// WarmPool keeps initialized instances ready, but not in service.
 type WarmPool struct {
 	State    string // Stopped, Hibernated or Running; empty if there is no pool
 	Min      int64
-	Prepared int64 // of group and pool together; -1 is the group's maximum
-	Reuse    bool  // instances come back to it
+	Prepared int64 // MaxGroupPreparedCapacity, for group and pool together; -1 means the group's Max
+	Reuse    bool  // instances return to the pool on scale-in
 	Deleting bool
 }
 
-// HealthyRange is how far a group may be from its desired capacity while instances are replaced, in percent of it.
+// HealthyRange is the minimum and maximum healthy capacity while instances are replaced, as percentages of the group's
+// desired capacity.
 type HealthyRange struct{ Min, Max int64 }
 
-// LifecycleHook holds instances on their way in or out.
+// LifecycleHook pauses instances while they launch or terminate.
 type LifecycleHook struct {
 	Name, Metadata string
-	Topic, Role    string // ARNs: where it is announced too, and a role that is kept and shown
+	Topic, Role    string // ARNs: a topic that is also notified, and a role that is only stored and displayed
 	Launching      bool
 	Timeout        int64 // seconds
-	Continue       bool  // when time runs out; else it abandons
+	Continue       bool  // the result on timeout: CONTINUE if true, ABANDON if false
 }
 
-// Notification has a topic get one type of a group's events.
+// Notification sends one type of a group's events to an SNS topic.
 type Notification struct{ Topic, Type string }
 
-// HookWait is a hook that holds an instance.
+// HookWait is a lifecycle hook that an instance is waiting for.
 type HookWait struct {
 	Hook, Token string
 	Until       time.Time
@@ -62,21 +64,21 @@ const (
 	PolicyPredictive = "PredictiveScaling"
 )
 
-// ScalingPolicy changes a group's desired capacity when an alarm says so.
+// ScalingPolicy changes a group's desired capacity in response to an alarm.
 type ScalingPolicy struct {
 	ID, Name, Type   string
-	Request          string // JSON, as it is shown
+	Request          string // JSON, as the API returns it
 	Off              bool
 	Adjustment       string        // AdjustmentType
 	Steps            []ScalingStep // in order; a simple policy has one
 	Least            int64         // MinAdjustmentMagnitude
-	Cooldown, Warmup int64         // seconds; -1 is the group's
+	Cooldown, Warmup int64         // seconds; -1 means the group's value
 
-	// What follows is of target tracking.
+	// The following fields are for target tracking.
 	Target    float64
-	Period    int64  // of its alarms, in seconds
-	High, Low string // their names; no Low if it does not scale in
-	Needs     int64  // the capacity that it last worked out; of a predictive policy, what the group is kept at
+	Period    int64  // the period of its alarms, in seconds
+	High, Low string // the alarms' names; Low is empty if scale-in is disabled
+	Needs     int64  // the capacity that it last computed; for a predictive policy, the capacity to maintain
 }
 
 // ScalingStep applies while the metric is between Low and High above the alarm's threshold.
@@ -90,7 +92,7 @@ type ScheduledAction struct {
 	ID, Name             string
 	Next, End            time.Time
 	Recurrence, TimeZone string
-	Min, Max, Desired    int64 // -1 leaves one as it is
+	Min, Max, Desired    int64 // -1 leaves the group's value unchanged
 }
 
 // The statuses of a refresh.
@@ -104,30 +106,31 @@ const (
 	RollbackFailed     = "RollbackFailed"
 )
 
-// Refresh replaces a group's instances, some at a time.
+// Refresh is an instance refresh. It replaces a group's instances in batches.
 type Refresh struct {
 	ID, Status, Reason string
-	Request            string // JSON, as it is shown
+	Request            string // JSON, as the API returns it
 	Started, Ended     time.Time
-	// Launch and Mixed become the group's when it succeeds. Launch is zero if the group's stay.
+	// Launch and Mixed replace the group's settings when the refresh succeeds. Launch is zero if the group keeps its
+	// settings.
 	Launch             LaunchSource
 	Mixed              MixedPolicy
 	Healthy            HealthyRange
 	Warmup, Delay      int64    // seconds
-	Checkpoints        []int64  // percentages that are still ahead
-	Alarms             []string // that make it fail
+	Checkpoints        []int64  // the percentages that have not been reached yet
+	Alarms             []string // the alarms that make the refresh fail
 	AutoRollback       bool
-	Protected, Standby bool // such instances are replaced, not waited for
+	Protected, Standby bool // protected or standby instances are replaced instead of waited for
 
 	Old         []string  // instances that are still to be replaced
-	Total, Left int       // how many there were, and how many have no successor in service yet
-	Moved       time.Time // when it last came further; at a checkpoint, when it goes on
+	Total, Left int       // the initial number of instances, and how many have no replacement in service yet
+	Moved       time.Time // when it last made progress; at a checkpoint, when it continues
 
 	Bake   int64 `since:"9"` // seconds to wait after the last replacement
 	Baking bool  `since:"9"` // that wait has begun, and ends at Moved
 }
 
-// Refreshing returns the refresh that goes on, or nil.
+// Refreshing returns the instance refresh in progress, or nil.
 func (g *ScalingGroup) Refreshing() *Refresh {
 	if len(g.Refreshes) > 0 && g.Refreshes[0].Ended.IsZero() {
 		return &g.Refreshes[0]
@@ -135,10 +138,11 @@ func (g *ScalingGroup) Refreshing() *Refresh {
 	return nil
 }
 
-// Does reports whether a process of the group is not suspended.
+// Does reports whether a scaling process of the group is active, that is, not suspended.
 func (g *ScalingGroup) Does(process string) bool { return g.Suspended[process] == "" }
 
-// Launching returns the group with what it launches now, which a refresh may have changed.
+// Launching returns a copy of the group with the launch settings that apply now. A refresh in progress may override the
+// group's own settings.
 func (g *ScalingGroup) Launching() *ScalingGroup {
 	next := *g
 	if r := g.Refreshing(); r != nil && r.Status == RefreshInProgress && r.Launch != (LaunchSource{}) {

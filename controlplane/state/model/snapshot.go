@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// SnapshotState says where a snapshot is in its life.
+// SnapshotState is the lifecycle state of a snapshot.
 type SnapshotState string
 
 // The states of a snapshot.
@@ -10,72 +10,74 @@ const (
 	SnapshotPending   SnapshotState = "pending"
 	SnapshotCompleted SnapshotState = "completed"
 	SnapshotError     SnapshotState = "error"
-	// SnapshotDeleted is nobody's any more: others may refer to its blocks. The row goes when
-	// nothing of it is left in the repository.
+	// SnapshotDeleted means that the snapshot no longer has an owner, but other snapshots may still refer to its
+	// blocks. The row is removed when none of its data is left in the repository.
 	SnapshotDeleted SnapshotState = "deleted"
 )
 
-// Snapshot is a volume's content at one moment, in a repository that hosts have.
+// Snapshot is a point-in-time copy of a volume. It is stored in a repository that hosts access.
 type Snapshot struct {
-	ID string // and its folder's name in the repository
+	ID string // also the name of its folder in the repository
 	Owned
-	Volume      string // that it was made of
+	Volume      string // the source volume
 	SizeGiB     int
 	Description string
 	Created     time.Time
 	Tags        Tags
 
-	// Snapshots of one Line share blocks, and Key, which these are sealed with. A line has the
-	// id of its first one, and Parent is the one that this was made to follow.
+	// Snapshots with the same Line share blocks, and the Key that seals those blocks. Line is the ID of the first
+	// snapshot in the line. Parent is the snapshot that this one is based on.
 	Line   string
 	Parent string
 	Key    []byte
-	// KMSKey is the ARN of the key that Key is encrypted under; empty: the snapshot is not encrypted, as far as its user
-	// knows, and Key is as it is used.
+	// KMSKey is the ARN of the KMS key that encrypts Key. If it is empty, the API shows the snapshot as unencrypted,
+	// and Key is stored in plain text.
 	KMSKey string
-	// Source is the snapshot of another line that this is a copy of; empty: it is none, or shares the blocks.
+	// Source is the snapshot in another line that this snapshot was copied from. It is empty if this snapshot is not a
+	// copy, or if the copy shares its source's blocks.
 	Source string
-	// Moment is the same for snapshots of one instance that are made at one moment; empty: it is by itself.
+	// Moment is equal for snapshots of one instance that are taken at the same point in time. It is empty for a single
+	// snapshot.
 	Moment string
-	// Copied says that it is made of Parent, and of no volume.
+	// Copied means that the snapshot is created from Parent or another source, and not from a volume.
 	Copied bool
-	// Rebooted says that the guest is to reboot for it.
+	// Rebooted means that the guest is rebooted, and that the snapshot is taken between its shutdown and its start.
 	Rebooted bool
-	// Repository is where its blocks are.
+	// Repository is the ID of the repository that stores its blocks.
 	Repository string
 
-	// Users are the accounts that may make volumes of it, sorted; Public has all do so.
+	// Users are the accounts that may create volumes from the snapshot, sorted. Public allows all accounts.
 	Users  []string
 	Public bool
 	Lock   SnapshotLock
 	Tier   SnapshotTier
-	// FastRestores are the zones where it has fast restores, with the time since when.
+	// FastRestores has the time at which fast snapshot restore was enabled, by zone.
 	FastRestores map[string]time.Time
 	Bin          Bin
-	// Upload is set of one whose blocks its user sends.
+	// Upload is set if the user uploads the snapshot's blocks.
 	Upload SnapshotUpload
-	// Import is set of one that is made of a disk in a file.
+	// Import is set if the snapshot is imported from a disk file.
 	Import DiskImport `since:"3"`
 	// Platform is PlatformWindows for the root disk of a Windows instance or import. RegisterImage passes it on.
-	Platform string `since:"10"`
+	Platform string `since:"10,optional"`
 	// Unused says that its volume had not yet been any instance's disk. It then has no TPM state and no UEFI variables.
-	Unused bool `since:"15"`
+	Unused bool `since:"15,optional"`
 
 	// Backup is the operator's backup that the snapshot belongs to. Its account cannot delete it.
 	Backup string `since:"7"`
-	// Verified is when the block that was checked longest ago was read from the repository. Zero is never.
-	Verified time.Time `since:"7"`
+	// Verified is when the least recently verified block was read from the repository. Zero means never.
+	Verified time.Time `since:"7,optional"`
 	// Damage says why a completed snapshot cannot be read. No new snapshot builds on a line that has a damaged one.
-	Damage string `since:"7"`
+	Damage string `since:"7,optional"`
 
-	// What follows is written by the lifecycle package.
-	Host      string // which makes it, or removes it
+	// The lifecycle package writes the following fields.
+	Host      string // the host that creates or removes the snapshot
 	State     SnapshotState
-	Begun     bool   // it has what the volume had until now, whatever is written from here on
+	Begun     bool   // its point in time is fixed: later writes to the volume are not included
 	Progress  int    // percent
-	Message   string // why it failed, or does not go on
+	Message   string // why it failed or makes no progress
 	Completed time.Time
-	Stored    int64 // bytes that it put into the repository
+	Stored    int64 // the bytes that it added to the repository
 }
 
 // Usable reports whether the snapshot is completed and not known to be damaged.
@@ -89,32 +91,33 @@ func (s *Snapshot) Shown() (SnapshotState, string) {
 	return s.State, s.Message
 }
 
-// Busy reports whether a host has something to do for the snapshot.
+// Busy reports whether a host still has to create or remove the snapshot.
 func (s *Snapshot) Busy() bool { return s.State == SnapshotPending || s.State == SnapshotDeleted }
 
-// SnapshotUpload is how far a snapshot is whose blocks its user sends. The zero value is any other's.
+// SnapshotUpload is the progress of a snapshot whose blocks the user uploads. It is zero for other snapshots.
 type SnapshotUpload struct {
-	// Patience is how long it waits for the next block, and Written when one came last, to some minutes; that is the
-	// lifecycle package's to write.
+	// Patience is the timeout for the next block. Written is when the last block arrived, accurate to a few minutes.
+	// The lifecycle package updates Written.
 	Patience time.Duration
 	Written  time.Time
-	// Sent says that all of it was sent, and how many blocks that were.
+	// Sent means that the user has completed the upload. Blocks is the number of uploaded blocks.
 	Sent     bool
 	Blocks   int64
-	Checksum []byte // SHA-256 of their SHA-256s, in their order; empty: not known
+	Checksum []byte // SHA-256 of the blocks' SHA-256 digests, in order; empty if unknown
 }
 
-// Open reports whether a snapshot takes blocks.
+// Open reports whether the snapshot accepts uploaded blocks.
 func (s *Snapshot) Open() bool {
 	return s.State == SnapshotPending && s.Upload.Patience > 0 && !s.Upload.Sent
 }
 
-// OwnedBy reports whether a snapshot is an account's to use: one in the recycle bin is not.
+// OwnedBy reports whether the snapshot belongs to an account in a region. It is false for a snapshot in the Recycle
+// Bin.
 func (s *Snapshot) OwnedBy(account, region string) bool {
 	return !s.Bin.Holds() && s.Owned.OwnedBy(account, region)
 }
 
-// SharedWith returns the accounts with which a snapshot is shared; "all" is every one.
+// SharedWith returns the accounts that the snapshot is shared with. "all" stands for every account.
 func (s *Snapshot) SharedWith() []string {
 	if s.Bin.Holds() || s.State == SnapshotDeleted {
 		return nil
@@ -125,13 +128,13 @@ func (s *Snapshot) SharedWith() []string {
 	return s.Users
 }
 
-// SnapshotLock keeps a snapshot from being deleted. The zero value is none.
+// SnapshotLock prevents the deletion of a snapshot. The zero value means that there is no lock.
 type SnapshotLock struct {
 	Mode       string // governance or compliance
 	Created    time.Time
-	Days       int       // for which it lasts, from when the snapshot is completed; 0: until Expires
-	Expires    time.Time // zero: see Days
-	CoolOff    int       // hours for which a lock in compliance mode can still be undone
+	Days       int       // the duration, counted from the snapshot's completion; 0 means until Expires
+	Expires    time.Time // zero if Days is used
+	CoolOff    int       // the hours during which a lock in compliance mode can still be removed
 	CoolOffEnd time.Time
 }
 
@@ -143,8 +146,8 @@ const (
 	Compliance  = "compliance"
 )
 
-// LockSpan returns when a snapshot's lock began to last, and when it ends. Both are zero while it
-// waits for the snapshot to be completed.
+// LockSpan returns the start and end of a snapshot's lock. Until the snapshot is completed, the start is zero, and the
+// end is zero unless the lock has an expiration date.
 func (s *Snapshot) LockSpan() (begins, ends time.Time) {
 	l := s.Lock
 	switch {
@@ -161,7 +164,7 @@ func (s *Snapshot) LockSpan() (begins, ends time.Time) {
 	return begins, begins.AddDate(0, 0, l.Days)
 }
 
-// LockState is the state of a snapshot's lock, in EC2's words; empty is none.
+// LockState returns the state of a snapshot's lock as EC2 names it, or "" if there is no lock.
 func (s *Snapshot) LockState(now time.Time) string {
 	_, ends := s.LockSpan()
 	switch {
@@ -181,13 +184,13 @@ func (s *Snapshot) Locked(now time.Time) bool {
 	return state != "" && state != LockExpired
 }
 
-// SnapshotTier says whether a snapshot is in the archive. Its blocks are where they were: what an archived one
-// lacks is that volumes are made of it.
+// SnapshotTier says whether a snapshot is in the archive tier. Archiving does not move the blocks. It only prevents
+// creating volumes from the snapshot.
 type SnapshotTier struct {
-	Archived time.Time // zero: it is in the standard tier
-	// Until is the end of a temporary restore, in which an archived snapshot can be used.
+	Archived time.Time // zero in the standard tier
+	// Until is the end of a temporary restore, during which an archived snapshot can be used.
 	Until time.Time
-	// Last is what was last asked for, in EC2's words, and LastAt when.
+	// Last is the last tiering operation, as EC2 names it. LastAt is its time.
 	Last   string
 	LastAt time.Time
 }
@@ -197,7 +200,7 @@ func (t SnapshotTier) Away(now time.Time) bool {
 	return !t.Archived.IsZero() && !now.Before(t.Until)
 }
 
-// Snapshots returns those that an image's volumes begin as.
+// Snapshots returns the IDs of the snapshots that the image's volumes are created from.
 func (i *Image) Snapshots() []string {
 	out := []string{i.SnapshotID}
 	for _, d := range i.Devices {

@@ -4,13 +4,13 @@ import (
 	"time"
 )
 
-// Spot is what an instance has that runs in spare room.
+// Spot has the fields of a Spot instance, which runs on spare capacity.
 type Spot struct {
-	Request string    // sir-...; empty for an instance on demand
-	Action  string    // at an interruption: terminate or stop
-	AtRisk  time.Time // since when an interruption is likely
-	Ends    time.Time // when it is interrupted; zero until it is given notice
-	Why     string    // as status codes end: no-capacity or by-price
+	Request string    // sir-...; empty for an On-Demand instance
+	Action  string    // the interruption behavior: terminate or stop
+	AtRisk  time.Time // when an interruption became likely
+	Ends    time.Time // when it will be interrupted; zero until it gets an interruption notice
+	Why     string    // the suffix of the status code: no-capacity or by-price
 }
 
 // The states of a Spot request.
@@ -29,21 +29,21 @@ type SpotRequest struct {
 	Launch               []byte `sealed:"alike"` // JSON: parameters of RunInstances
 	Persistent           bool
 	Action               string
-	MaxPrice             float64 // 0 is any
+	MaxPrice             float64 // 0 means no limit
 	From, Until, Created time.Time
 	Tags                 Tags
 
 	Instance, Zone       string
 	State, Code, Message string
 	Updated              time.Time
-	// ActsFor is the user or role with whose permissions it launches its instance.
-	ActsFor Delegation `since:"8"`
+	// ActsFor is the user or role whose permissions are used to launch the instance.
+	ActsFor Delegation `since:"8,optional"`
 }
 
-// SpotPrice is what Spot instances cost in a zone from a time on, as a share of the price on demand.
+// SpotPrice is the Spot price history of a zone. Each price is a fraction of the On-Demand price.
 type SpotPrice struct {
 	ID      string       // the zone
-	History []PricePoint // the oldest first
+	History []PricePoint // oldest first
 }
 
 // PricePoint is a change of a SpotPrice.
@@ -52,25 +52,25 @@ type PricePoint struct {
 	Share float64
 }
 
-// Fleet launches instances of several sorts up to a capacity.
+// Fleet is an EC2 Fleet or a Spot Fleet. It launches instances of several types up to a target capacity.
 type Fleet struct {
 	ID string // fleet- or sfr-, and a UUID
 	Owned
 	Request          []byte // JSON: parameters of CreateFleet
-	Config           []byte `sealed:"alike"` // JSON: what RequestSpotFleet said, of which Request was made; empty for CreateFleet
+	Config           []byte `sealed:"alike"` // JSON: the RequestSpotFleet input behind Request; empty for CreateFleet
 	Created, Deleted time.Time
-	Ends             bool // its instances end with it
+	Ends             bool // its instances are terminated with the fleet
 	Members          []FleetMember
-	Failure          Reason // of its last launch
+	Failure          Reason // why its last launch failed
 	Tags             Tags
-	// ActsFor is the user or role with whose permissions it launches its instances.
-	ActsFor Delegation `since:"8"`
+	// ActsFor is the user or role whose permissions the fleet uses to launch instances.
+	ActsFor Delegation `since:"8,optional"`
 }
 
 // FleetMember is an instance that a fleet has launched.
 type FleetMember struct {
 	Instance, Type string
-	Option         int // which of the fleet's overrides it is of
+	Option         int // the index of the fleet's override that it was launched from
 	Weight         float64
 	Spot           bool
 }

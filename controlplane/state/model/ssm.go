@@ -4,9 +4,9 @@ import "time"
 
 // ManagedNode is what Systems Manager knows about the guest of an instance whose role allows management.
 type ManagedNode struct {
-	ID string // the instance's
+	ID string // the instance's ID
 	Owned
-	Epoch    int64     // of the boot that last answered
+	Epoch    int64     // the epoch of the boot that last responded
 	LastPing time.Time // zero if the guest has never answered
 	Problem  string    // why the guest does not answer now; empty if it is online
 
@@ -130,7 +130,7 @@ type SSMAssociation struct {
 	Permission       string
 	Created, Updated time.Time
 
-	Due                  time.Time // of the next run on all targets; zero is never
+	Due                  time.Time // the time of the next run on all targets; zero means never
 	Command              string    // the newest execution
 	LastRun, LastSuccess time.Time
 	Problem              string // why the last run could not start
@@ -146,7 +146,7 @@ type AssociationResult struct {
 
 // Inventory lists the packages in a guest.
 type Inventory struct {
-	ID       string // the instance's
+	ID       string // the instance's ID
 	Packages []Package
 }
 
@@ -155,7 +155,7 @@ type Package struct{ Name, Version, Architecture string }
 
 // PatchState is the result of the newest patch operation in a guest.
 type PatchState struct {
-	ID                               string // the instance's
+	ID                               string // the instance's ID
 	Command, Operation, RebootOption string
 	Started, Ended                   time.Time
 	Packages                         int // how many are installed

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Stray is a guest that runs on a host, and that the state does not know as that host's: it was
-// launched after the backup that the state was restored from, or the log was lost. It holds its
-// room and its addresses until it is adopted or ended.
+// Stray is a guest that runs on a host although the state does not assign it to that host. This happens if the guest
+// was launched after the backup that the state was restored from, or if the log was lost. A stray guest holds its
+// capacity and its addresses until it is adopted or terminated.
 type Stray struct {
 	ID       string // StrayID(host, instance)
 	Host     string
@@ -19,22 +19,22 @@ type Stray struct {
 
 	VCPUs     int
 	MemoryMiB int
-	Pinning   Pinning `since:"10"`
-	// Addresses are the private ones, by subnet: Key(subnet, address). Public are those that
-	// stand for them.
+	Pinning   Pinning `since:"10,optional"`
+	// Addresses are the guest's private addresses, each as Key(subnet, address). Public are the public addresses that
+	// map to them.
 	Addresses []string
 	Public    []netip.Addr
 	VPCs      []string
 	Groups    []string
 	// Devices are the names of the host devices that it has.
-	Devices []string `since:"10"`
-	// Assignment is what the host was last told of it, and of its root volume: an encoded
-	// KeptGuest of the agents' protocol.
+	Devices []string `since:"10,optional"`
+	// Assignment is the host's last assignment for the guest and its root volume, as an encoded KeptGuest message of
+	// the agent protocol.
 	Assignment []byte `sealed:"own"`
 }
 
-// StrayID names a stray guest.
+// StrayID returns the key of a stray guest.
 func StrayID(host, instance string) string { return host + "/" + instance }
 
-// Holds reports whether it takes room on its host.
+// Holds reports whether the guest uses capacity on its host.
 func (s *Stray) Holds() bool { return s.Phase < PhaseEnded }

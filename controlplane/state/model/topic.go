@@ -1,22 +1,23 @@
 package model
 
-// Topic is one of SNS: what is published to it goes to all its subscriptions.
+// Topic is an SNS topic. A message that is published to it goes to all of its subscriptions.
 type Topic struct {
 	ID string // its ARN
 	Owned
-	Attributes map[string]string // those that a user has set
+	Attributes map[string]string // the attributes that a user has set
 	Tags       Tags
 }
 
-// Subscription is where a topic's messages go.
+// Subscription is a destination for a topic's messages.
 type Subscription struct {
 	ID string // its ARN
 	Owned
 	Topic    string // ARN
 	Protocol string // http, https, email or email-json
-	Endpoint string `sealed:"own"` // a URL, which may have a token in it, or an address
-	// Token was mailed to the address, which gets no messages until it is confirmed.
+	Endpoint string `sealed:"own"` // a URL, which may contain a token, or an email address
+	// Token is the confirmation token that was mailed to the address. The address gets no messages until it is
+	// confirmed.
 	Token     string `sealed:"own"`
 	Confirmed bool
-	Raw       bool // a webhook gets the message alone
+	Raw       bool // RawMessageDelivery: a webhook gets only the message
 }

@@ -9,19 +9,19 @@ import "time"
 type TunnelEncryption struct {
 	ID string // TunnelEncryptionID
 
-	// What the operator asked for.
+	// The operator sets the following fields.
 	Enabled     bool
-	RotateEvery time.Duration // 0 is never
+	RotateEvery time.Duration // 0 means never
 	RotateNow   bool
 	IgnoreDown  bool // until the requested state is reached, do not wait for hosts that are down
 
-	// What the control loop writes.
+	// The control loop writes the following fields.
 	Send    int64     // the generation that hosts send with
 	Accept  []int64   // the generations that hosts accept, Send included; empty is [0]
 	Newest  int64     // the last generation that was ever used
 	Step    int64     // increases whenever Send or Accept changes; hosts report the step that they have applied
 	Next    int64     // with two accepted generations, the one that will remain
-	Changed time.Time // of the last step
+	Changed time.Time // the time of the last step
 }
 
 // TunnelEncryptionID is the key of the TunnelEncryption.
@@ -29,7 +29,7 @@ const TunnelEncryptionID = "tunnels"
 
 // HostEncryption is what a host last reported about its encrypted tunnels.
 type HostEncryption struct {
-	Step      int64       `json:"step,omitempty"` // of TunnelEncryption
+	Step      int64       `json:"step,omitempty"` // the applied TunnelEncryption.Step
 	Keys      []TunnelKey `json:"keys,omitempty"`
 	Silent    []string    `json:"silent,omitempty"`  // IDs of some hosts that have not completed a handshake with the next keys
 	Waiting   int         `json:"waiting,omitempty"` // the number of all such hosts

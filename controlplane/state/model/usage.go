@@ -106,7 +106,7 @@ type BucketSize struct {
 
 // UsageSettings is the ledger's only row of settings.
 type UsageSettings struct {
-	Began   time.Time // nothing is charged for the time before
+	Began   time.Time // earlier usage is not charged
 	TagKeys []string  // the active cost allocation tags, sorted
 	// TagsChanged has when each of TagKeys was activated.
 	TagsChanged map[string]time.Time
@@ -116,7 +116,7 @@ type UsageSettings struct {
 type PriceList struct {
 	From     time.Time
 	Currency string
-	Rates    map[string]float64 // those that differ from the defaults, by the names of package price
+	Rates    map[string]float64 // the rates that differ from the defaults, by their names in package price
 }
 
 // Offering is a Reserved Instance or a Savings Plan that the operator sells.
@@ -144,7 +144,7 @@ type Commitment struct {
 	Owned
 	Offering Offering // as it was at the purchase
 	Count    int      // Reserved Instances; 1 for a Savings Plan
-	// Hourly is the price of an hour for one of Count, including its share of the upfront fee.
+	// Hourly is the hourly price of one of the Count units, including its share of the upfront fee.
 	Hourly     float64
 	Start, End time.Time
 	// Reservation is the capacity reservation of a zonal Reserved Instance.
@@ -152,10 +152,10 @@ type Commitment struct {
 	Tags        Tags
 }
 
-// UpfrontFee returns what one of Count costs at the purchase.
+// UpfrontFee returns the fee for one of the Count units that is charged at the purchase.
 func (c *Commitment) UpfrontFee() float64 {
 	return c.Hourly * c.Offering.Term.Hours() * c.Offering.Upfront / 100
 }
 
-// RecurringFee returns what one of Count costs each hour besides the upfront fee.
+// RecurringFee returns the hourly fee for one of the Count units, without the upfront fee.
 func (c *Commitment) RecurringFee() float64 { return c.Hourly * (100 - c.Offering.Upfront) / 100 }

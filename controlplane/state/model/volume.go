@@ -6,30 +6,30 @@ import (
 	"time"
 )
 
-// VolumeState says where a volume is in its life.
+// VolumeState is the lifecycle state of a volume.
 type VolumeState string
 
 // The states of a volume.
 const (
-	VolumeCreating  VolumeState = "creating" // with the first boot of its instance
-	VolumeInUse     VolumeState = "in-use"   // it has an instance
+	VolumeCreating  VolumeState = "creating" // it is being created with its instance's first boot
+	VolumeInUse     VolumeState = "in-use"   // it is attached to an instance
 	VolumeAvailable VolumeState = "available"
-	VolumeDeleting  VolumeState = "deleting" // the host is to remove its file; the row goes when it has
+	VolumeDeleting  VolumeState = "deleting" // the row is removed once the host has deleted the file
 	VolumeError     VolumeState = "error"    // its file was lost with its host
 )
 
-// Volume is an EBS volume: a file of one host, that its instance has as a disk.
+// Volume is an EBS volume: a file in a host's storage that an instance uses as a disk.
 type Volume struct {
 	ID string
 	Owned
 	Zone string
-	// Host is where its file is, or will be when it has come From another. It is empty until the
-	// volume first gets to a guest: then there is no file yet.
+	// Host is the host that has the volume's file, or the destination while the file is copied (see From). It is empty
+	// until the volume is first attached to a guest, because no file exists before then.
 	Host                string
 	SizeGiB             int
 	Type                string // gp3, ...
-	ImageDigest         string // of the image that it began as; empty: it began empty
-	SnapshotID          string // that stands for that content
+	ImageDigest         string // the image that it was created from; empty for a blank volume
+	SnapshotID          string // the snapshot that represents its initial content
 	Instance            string
 	Device              string
 	DeleteOnTermination bool
@@ -39,64 +39,66 @@ type Volume struct {
 	// State is written by the lifecycle package.
 	State VolumeState
 
-	// IOPS and ThroughputMiB are what was asked for, 0 if nothing: see Rates.
-	IOPS          int  `since:"2"`
-	ThroughputMiB int  `since:"2"` // a second
-	AutoEnableIO  bool `since:"2"` // kept and shown; nothing turns a volume's I/O off
+	// IOPS and ThroughputMiB are the requested values, or 0 if none were requested. See Rates.
+	IOPS          int  `since:"2,optional"`
+	ThroughputMiB int  `since:"2,optional"` // per second
+	AutoEnableIO  bool `since:"2"`          // only stored and displayed; Mica never disables a volume's I/O
 
-	// KMSKey is the ARN of the key that the volume is encrypted under; empty: it is not encrypted. DataKey is what
-	// it is encrypted with, encrypted under that key. Snapshots that share blocks with the volume have the same.
+	// KMSKey is the ARN of the volume's KMS key, or empty if the volume is not encrypted. DataKey is the key that
+	// encrypts the volume, and is itself encrypted with the KMS key. Snapshots that share blocks with the volume have
+	// the same data key.
 	KMSKey  string `since:"2"`
 	DataKey []byte `since:"2"`
 
-	// What follows is written by the lifecycle package.
+	// The lifecycle package writes the following fields.
 
-	// Attachment names this one time that the volume is attached. A root volume that was never
-	// detached has none.
-	Attachment string `since:"2"`
-	// Detached is when it last left an instance. It is zero if that never happened, or happened before schema 12.
-	Detached time.Time `since:"12"`
+	// Attachment identifies the volume's current attachment. It is empty for a root volume that was never detached.
+	Attachment string `since:"2,optional"`
+	// Detached is when the volume was last detached. It is zero if that never happened, or happened before schema 12.
+	Detached time.Time `since:"12,optional"`
 	// Hotplugged says that it was attached to a guest that had already booted. It is then a virtio disk in every hardware set.
-	Hotplugged bool `since:"10"`
-	// Arriving and Leaving are as an Interface has them.
-	Arriving bool    `since:"2"`
-	Leaving  Leaving `since:"2"`
-	// Made says that the file is there, with what guests wrote to it: where it is missing it must
-	// not be made again. Of a root volume that was never detached its boots tell.
-	Made bool `since:"2"`
-	// From is the host that has the file while it is copied to Host; empty if Host has it. Moves
-	// counts these copies.
-	From  string `since:"2"`
-	Moves int64  `since:"2"`
-	// Leftovers are hosts that are still to delete a copy of before.
-	Leftovers []string `since:"2"`
-	// Loading says that its host may not have all of the snapshot yet that it begins as: that stays until it has. Loaded is
-	// how far it is, in percent.
-	Loading bool `since:"3"`
-	Loaded  int  `since:"3"`
-	// Fault is what its host says is wrong with it; empty if nothing.
-	Fault string `since:"2"`
-	// Change is the last ModifyVolume.
-	Change VolumeChange `since:"2"`
-	// Bin is set of one that was deleted and can be restored. For its host it is available, and it counts against quotas.
+	Hotplugged bool `since:"10,optional"`
+	// Arriving and Leaving have the same meaning as in Interface.
+	Arriving bool    `since:"2,optional"`
+	Leaving  Leaving `since:"2,optional"`
+	// Made means that the file exists and contains data from guests, so a missing file must not be created again. For a
+	// root volume that was never detached, the instance's boots show this instead.
+	Made bool `since:"2,optional"`
+	// From is the source host while the file is copied to Host. It is empty if Host has the file. Moves counts these
+	// copies.
+	From  string `since:"2,optional"`
+	Moves int64  `since:"2,optional"`
+	// Leftovers are the hosts that still have to delete an old copy of the file.
+	Leftovers []string `since:"2,optional"`
+	// Loading means that the host may not have loaded all of the volume's source snapshot yet. The snapshot is retained
+	// until loading is complete. Loaded is the progress in percent.
+	Loading bool `since:"3,optional"`
+	Loaded  int  `since:"3,optional"`
+	// Fault is the problem that the host reports for the volume. It is empty if there is none.
+	Fault string `since:"2,optional"`
+	// Change is the last modification by ModifyVolume.
+	Change VolumeChange `since:"2,optional"`
+	// Bin is set while a deleted volume is in the Recycle Bin and can be restored. Its host treats such a volume as
+	// available, and it counts against quotas.
 	Bin Bin `since:"4"`
 	// Restore is set while the volume is being restored from SnapshotID, with its UEFI variables and TPM state.
-	Restore VolumeRestore `since:"7"`
+	Restore VolumeRestore `since:"7,optional"`
 	// Missing says that the volume was written, and that its host does not find its file. The host's storage may not be mounted.
-	Missing bool `since:"13"`
-	// Filled is when a rollback, a root replacement or a restore gave the volume the content of SnapshotID. That snapshot
-	// then counts as its state of this time. It is zero for other volumes.
-	Filled time.Time `since:"13"`
+	Missing bool `since:"13,optional"`
+	// Filled is when a rollback, a root volume replacement or a restore gave the volume the content of SnapshotID. That
+	// snapshot then counts as a snapshot of the volume at this time. It is zero for other volumes.
+	Filled time.Time `since:"13,optional"`
 	// Ancestors are the volumes that held this disk before it, the latest first. Their snapshots protect it too.
-	Ancestors []string `since:"13"`
+	Ancestors []string `since:"13,optional"`
 }
 
-// OwnedBy reports whether an account has the volume in a region. One in the recycle bin is gone, for all actions but the bin's.
+// OwnedBy reports whether the volume belongs to an account in a region. It is false for a volume in the Recycle Bin,
+// which only the Recycle Bin's actions can see.
 func (v *Volume) OwnedBy(account, region string) bool {
 	return !v.Bin.Holds() && v.Owned.OwnedBy(account, region)
 }
 
-// Hosts are those that have something of the volume's file, or are to have it.
+// Hosts returns the hosts that have all or part of the volume's file, or that will receive it.
 func (v *Volume) Hosts() []string {
 	if v.From == "" && len(v.Leftovers) == 0 {
 		if v.Host == "" {
@@ -109,7 +111,7 @@ func (v *Volume) Hosts() []string {
 	return slices.DeleteFunc(slices.Compact(all), func(h string) bool { return h == "" })
 }
 
-// VolumeShape is what ModifyVolume can change of a volume.
+// VolumeShape has the properties of a volume that ModifyVolume can change.
 type VolumeShape struct {
 	SizeGiB       int
 	Type          string
@@ -117,17 +119,17 @@ type VolumeShape struct {
 	ThroughputMiB int
 }
 
-// VolumeChange is a change of a volume's shape. Its zero value is none.
+// VolumeChange is a modification of a volume's shape. The zero value means that there was no modification.
 type VolumeChange struct {
 	From, To VolumeShape
 	Begun    time.Time
-	Ended    time.Time // when the host had done it; zero until then
+	Ended    time.Time // when the host finished the modification; zero until then
 }
 
-// Running reports whether the host is still to do the change.
+// Running reports whether the host has yet to finish the modification.
 func (c VolumeChange) Running() bool { return !c.Begun.IsZero() && c.Ended.IsZero() }
 
-// Shape is what the volume is now.
+// Shape returns the volume's current size, type and performance.
 func (v *Volume) Shape() VolumeShape {
 	iops, throughput := v.Rates()
 	return VolumeShape{SizeGiB: v.SizeGiB, Type: v.Type, IOPS: iops, ThroughputMiB: throughput}
@@ -146,14 +148,14 @@ func (v *Volume) AttachmentState() string {
 	return Attached
 }
 
-// What EC2 gives a gp3 volume that asks for nothing.
+// The default IOPS and throughput of a gp3 volume in EC2.
 const (
 	GP3IOPS          = 3000
 	GP3ThroughputMiB = 125
 )
 
-// Rates are the I/O operations and MiB a second that EC2 shows of a volume; 0 where it shows
-// none.
+// Rates returns the IOPS and the throughput in MiB/s that EC2 shows for the volume. A value is 0 if EC2 does not show
+// it for the volume type.
 func (v *Volume) Rates() (iops, throughputMiB int) {
 	switch v.Type {
 	case "gp3":
@@ -166,9 +168,9 @@ func (v *Volume) Rates() (iops, throughputMiB int) {
 	return 0, 0
 }
 
-// Bounds are the I/O operations and MiB a second that a guest gets of the volume at most; 0 is
-// no bound. Types that EC2 gives credit for bursts always have the rate of a burst: credit is
-// not counted. The figures are the EBS user guide's, "Amazon EBS volume types".
+// Bounds returns the limits on a guest's IOPS and throughput in MiB/s. 0 means no limit. Mica does not track burst
+// credits, so volume types that can burst in EC2 always get their burst rate. The figures are from the EBS user guide,
+// "Amazon EBS volume types".
 func (v *Volume) Bounds() (iops, throughputMiB int) {
 	iops, throughputMiB = v.Rates()
 	switch v.Type {
@@ -177,7 +179,7 @@ func (v *Volume) Bounds() (iops, throughputMiB int) {
 		if v.SizeGiB <= 170 {
 			throughputMiB = 128
 		}
-	case "io1": // 256 KiB an operation, or 16 beyond 32,000 of them
+	case "io1": // 256 KiB per operation, or 16 KiB above 32,000 IOPS
 		throughputMiB = max(1, min(500, iops/4), min(1000, iops/64))
 	case "io2":
 		throughputMiB = max(1, min(4000, iops/4))

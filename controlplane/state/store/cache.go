@@ -5,18 +5,18 @@ import (
 	"sync/atomic"
 )
 
-// cache has rows that were decoded, so that those that are asked for again and again are
-// not decoded each time. It answers only for the very bytes that a row was made of, so it
-// cannot be wrong about versions; who loses a place in it is chance.
+// cache holds decoded rows, so that frequently read rows are not decoded each time. A lookup hits only if the encoding
+// is identical, so the cache cannot return the wrong version of a row. The hash of a row's key decides which row it
+// evicts.
 //
-// Of a large state most rows that are asked for are not in it. To find that out takes the
-// tag of one place, which stand close together: the row in it, its encoding and its key are
-// all elsewhere, and to look at them would cost more than a third of the decoding.
+// In a large state, most lookups miss. Detecting a miss reads only the slot's tag, and the tags are adjacent in memory.
+// The row, its encoding and its key are stored elsewhere, and reading them would cost more than a third of the time of
+// decoding the row.
 type cache struct {
-	keys  atomic.Pointer[Keys] // of secrets; nil: they are kept as they are
+	keys  atomic.Pointer[Keys] // the keys for secrets; if nil, secrets are not sealed
 	pages [cachePages]atomic.Pointer[cachePage]
-	bytes atomic.Int64  // of the cached encodings
-	hand  atomic.Uint32 // the place that is emptied next
+	bytes atomic.Int64  // the total size of the cached encodings
+	hand  atomic.Uint32 // the slot that is evicted next
 }
 
 const (
@@ -29,7 +29,7 @@ const (
 )
 
 type cachePage struct {
-	tags [pageRows]atomic.Uint32 // what a place is likely to have; 0 is nothing
+	tags [pageRows]atomic.Uint32 // a hash of the row in each slot; 0 means empty
 	rows [pageRows]atomic.Pointer[cached]
 }
 
@@ -41,8 +41,8 @@ type cached struct {
 
 var cacheSeed = maphash.MakeSeed()
 
-// decode returns the row of an encoding. A row that was asked for by its key takes the place
-// of another; one that came by in a listing does not.
+// decode returns the row for an encoding. A row that was looked up by its key (asked) evicts another row. A row that is
+// read by a listing does not.
 func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	h := maphash.String(cacheSeed, id) + uint64(t.slot)*0x9E3779B97F4A7C15
 	page := &c.pages[h>>32%cachePages]
@@ -61,10 +61,10 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	s := string(encoded)
 	row, err := t.decodeRow(Schema, s)
 	if err != nil {
-		panic(err) // rows were decoded, or checked, when they came in
+		panic(err) // rows were decoded or validated when they were stored
 	}
 	if !c.open(t, row) {
-		return row // the key may come
+		return row // not cached, because the missing key may arrive later
 	}
 	fits := c.bytes.Load()+int64(len(s)) <= cacheBytes
 	if !t.uncached && len(s) <= largestCached && (asked || had == tag || had == 0 && fits) {
@@ -74,7 +74,7 @@ func (c *cache) decode(t *table, id string, encoded []byte, asked bool) any {
 	return row
 }
 
-// replace puts a row into a place, or empties the place if next is nil.
+// replace puts a row into a slot, or empties the slot if next is nil.
 func (c *cache) replace(p *cachePage, i uint64, tag uint32, next *cached) {
 	if next != nil {
 		c.bytes.Add(int64(len(next.encoded)))
@@ -85,7 +85,7 @@ func (c *cache) replace(p *cachePage, i uint64, tag uint32, next *cached) {
 	p.tags[i].Store(tag)
 }
 
-// shrink empties places in turn until the cache is within its size.
+// shrink empties slots in turn until the cache is within its size limit.
 func (c *cache) shrink() {
 	for c.bytes.Load() > cacheBytes {
 		at := uint64(c.hand.Add(1))

@@ -8,9 +8,9 @@ import (
 
 // CheckIndexes compares every index, and the sizes of the accounts, with the rows. It is for tests and for mica doctor.
 func (v View) CheckIndexes() error {
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		for i := range t.indexes {
-			if err := t.checkIndex(v, &t.indexes[i]); err != nil {
+			if err := t.checkIndex(v, t.indexes[i]); err != nil {
 				return err
 			}
 		}
@@ -18,7 +18,7 @@ func (v View) CheckIndexes() error {
 	return v.checkSizes()
 }
 
-// checkIndex finds every row under all its keys, and no entry besides.
+// checkIndex verifies that the index lists every row under all of its keys, and has no other entries.
 func (t *table) checkIndex(v View, x *index) error {
 	want, entries := 0, v.tree(x.slot)
 	for row := range t.list(v) {
@@ -39,7 +39,8 @@ func (t *table) checkIndex(v View, x *index) error {
 	return nil
 }
 
-// firstAfter returns what the first key that begins with begin has after it, or nothing.
+// firstAfter finds the first key with the prefix begin and returns the rest of that key. It returns "" if there is no
+// such key.
 func firstAfter(t tree.Tree, begin string) string {
 	c := t.Cursor()
 	if c.Seek(begin) {

@@ -6,17 +6,17 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// What the log and snapshots have around rows is CBOR in core deterministic form, too, so
-// that a value has one encoding only. rowcodec.go has that of rows.
+// The structures that wrap rows in the log and in snapshots are also encoded as core deterministic CBOR, so that each
+// value has exactly one encoding. The encoding of rows is in rowcodec.go.
 var (
 	encMode = must(func() (cbor.UserBufferEncMode, error) {
 		o := cbor.CoreDetEncOptions()
 		o.Time = cbor.TimeRFC3339NanoUTC
 		return o.UserBufferEncMode()
 	}())
-	// strict is for what this very schema wrote: it has no field that we lack.
+	// strict decodes data of the current schema, which cannot have unknown fields.
 	strict = must(decOptions(cbor.ExtraDecErrorUnknownField).DecMode())
-	// lenient is for older schemas, which may have had fields that are gone.
+	// lenient decodes data of older schemas, which may have fields that were removed since.
 	lenient = must(decOptions(cbor.ExtraDecErrorNone).DecMode())
 )
 
@@ -35,7 +35,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// encodeTo appends the encoding of v. What it appended is undone if it fails.
+// encodeTo appends the encoding of v. On failure, buf is left unchanged.
 func encodeTo(buf *bytes.Buffer, v any) error {
 	mark := buf.Len()
 	if err := encMode.MarshalToBuffer(v, buf); err != nil {
@@ -45,7 +45,7 @@ func encodeTo(buf *bytes.Buffer, v any) error {
 	return nil
 }
 
-// decoder returns how to read what a schema wrote.
+// decoder returns the decoding mode for data that was written with a schema.
 func decoder(schema int) cbor.DecMode {
 	if schema < Schema {
 		return lenient

@@ -14,13 +14,13 @@ const (
 	commitBurst = 50
 )
 
-// Commits yields at once, and again whenever something was committed since, until stop is closed. In a quiet cloud no
-// commit waits. In a busy one many are seen together, which costs far less than each by itself.
+// Commits yields immediately, and again after each new commit, until stop is closed. In a quiet cloud, commits are seen
+// without delay. In a busy cloud, one yield covers many commits, which costs far less than a yield for each.
 func Commits(db interface{ Changed() <-chan struct{} }, stop <-chan struct{}) iter.Seq[struct{}] {
 	return func(yield func(struct{}) bool) {
 		pace := rate.NewLimiter(rate.Every(commitPace), commitBurst)
 		for {
-			changed := db.Changed() // before the caller looks, so that nothing is missed
+			changed := db.Changed() // before the caller reads the state, so that no commit is missed
 			if !yield(struct{}{}) {
 				return
 			}

@@ -11,36 +11,36 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// One request can write far more than it has: a launch of 1,000 instances repeats its user
-// data and tags in 3,000 rows. The rows of large updates are therefore compressed in the log,
-// from schema 2 on, and what is still too much for an entry is refused before it gets there.
+// A request can write far more data than it contains: a launch of 1,000 instances repeats its user data and tags in
+// 3,000 rows. From schema 2 on, the rows of large updates are therefore compressed in the log. An update that is still
+// too large for an entry is refused before it reaches the log.
 
-// Bounds of one update. An entry has at most one large update and a batch of small ones, so
-// it stays well below the 64 MiB that the log can read.
+// The limits of one update. An entry has at most one large update and a batch of small updates, so it stays well below
+// the 64 MiB that the log can read.
 const (
-	// MaxUpdate bounds the rows that one update writes. Servers have them in memory several
-	// times while they apply it.
+	// MaxUpdate limits the total size of the rows that one update writes. Servers hold several copies of the rows in
+	// memory while they apply the update.
 	MaxUpdate = 128 << 20
-	// maxRow bounds one row: it is a frame of a snapshot, which may have maxFrame.
+	// maxRow limits the size of one row, which must fit into a snapshot frame (maxFrame).
 	maxRow = 16 << 20
-	// maxSet bounds a change set as it stands in the log.
+	// maxSet limits the encoded size of a change set in the log.
 	maxSet = 32 << 20
-	// packFrom is from which size of its rows on a change set is compressed. Below it the
-	// disk would not notice.
+	// packFrom is the total size of rows at which a change set is compressed. Compressing smaller change sets would
+	// make no noticeable difference to the disk.
 	packFrom = 64 << 10
-	// packWindow is how far back a repetition is found: what the rows of one instance have.
+	// packWindow is the compression window. It is large enough for the rows of one instance.
 	packWindow = 4 << 20
 )
 
-// ErrTooLarge says that an update writes more at once than the log takes. Nothing was changed.
+// ErrTooLarge means that an update writes more data than the log accepts at once. Nothing was changed.
 var ErrTooLarge = errors.New("the update is too large; split it into smaller steps")
 
 func tooLarge(have, limit int) error {
 	return fmt.Errorf("%w (it writes %d MiB, the limit is %d MiB)", ErrTooLarge, (have+1<<20-1)>>20, limit>>20)
 }
 
-// appendSet appends the encoding of a change set, in the form of a schema. size is that of
-// its rows. What it appended is undone if it fails.
+// appendSet appends the encoding of a change set in the format of a schema. size is the total size of its rows. On
+// failure, buf is left unchanged.
 func appendSet(buf *bytes.Buffer, set *ChangeSet, schema, size int) error {
 	if schema >= 2 && size >= packFrom {
 		packed, err := pack(set.Ops)
@@ -56,7 +56,7 @@ func appendSet(buf *bytes.Buffer, set *ChangeSet, schema, size int) error {
 	return encodeTo(buf, set)
 }
 
-// pack compresses ops, each with its length before it.
+// pack compresses ops. Each op is prefixed with its length.
 func pack(ops []Op) ([]byte, error) {
 	var out, one bytes.Buffer
 	var length [binary.MaxVarintLen64]byte
@@ -81,7 +81,7 @@ func pack(ops []Op) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// unpack reads what pack has made.
+// unpack decodes the output of pack.
 func unpack(packed []byte, schema int) (ops []Op, err error) {
 	z, err := zstd.NewReader(bytes.NewReader(packed), zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true))
 	if err != nil {
@@ -96,11 +96,11 @@ func unpack(packed []byte, schema int) (ops []Op, err error) {
 		}
 		one.Reset()
 		if err == nil {
-			_, err = io.CopyN(&one, r, int64(n)) // what a damaged length says is not allocated
+			_, err = io.CopyN(&one, r, int64(n)) // grows with the data, so a corrupt length allocates nothing
 		}
 		var op Op
 		if err == nil {
-			err = decoder(schema).Unmarshal(one.Bytes(), &op) // copies
+			err = decoder(schema).Unmarshal(one.Bytes(), &op) // copies the bytes, so the buffer can be reused
 		}
 		if err != nil {
 			return nil, err

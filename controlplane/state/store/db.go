@@ -8,32 +8,31 @@ import (
 )
 
 var (
-	// ErrNotLeader says that nothing was done, and nothing will be: ask another server.
+	// ErrNotLeader means that the update was not applied and never will be. Try another server.
 	ErrNotLeader = errors.New("not the leader")
-	// ErrUnknownOutcome says that the update may have been done, or may still be.
+	// ErrUnknownOutcome means that the update may have been applied, or may still be applied.
 	ErrUnknownOutcome = errors.New("unknown outcome: the update may have been applied")
 )
 
-// DB is what the rest of the control plane sees of the store.
+// DB is the store's interface for the rest of the control plane.
 type DB interface {
-	// Update runs fn alone, on the newest state, and returns when what it wrote is
-	// committed and can be read here. An error of fn is returned as it is, and then fn
-	// had no effect. fn must depend on tx alone; it may be run again if an earlier run
-	// is certain to have had no effect. It never runs after Update has returned.
-	// Errors of Update itself are ErrNotLeader and ErrUnknownOutcome.
+	// Update runs fn on the newest state, with no other update running concurrently. It returns when the writes are
+	// committed and readable on this server. If fn returns an error, fn has no effect and Update returns that error
+	// unchanged. fn must depend only on tx, because it may run again if an earlier run is certain to have had no
+	// effect. It never runs after Update has returned. Update's own errors are ErrNotLeader and ErrUnknownOutcome.
 	Update(ctx context.Context, m Meta, fn func(*Tx) error) error
-	// Read returns a view that has every update answered anywhere before the call.
+	// Read is a linearizable read. Its view includes every update that any server acknowledged before the call.
 	Read(ctx context.Context) (View, error)
-	// Stale returns the newest view that is here, at once.
+	// Stale returns this server's newest view without waiting.
 	Stale() View
-	// Changed returns a channel that is closed when Stale has something newer than now.
+	// Changed returns a channel that is closed when Stale has a newer version than it has now.
 	Changed() <-chan struct{}
-	// Follow returns what goes through all versions from now on, with what each wrote.
+	// Follow returns a Follower that steps through all later versions and their writes.
 	Follow() *Follower
 }
 
-// Memory is a DB in this process's memory, for tests. There is no log, but each update
-// takes the whole way: it is encoded, decoded and applied like on another replica.
+// Memory is an in-memory DB for tests. It has no log, but each update takes the full path: it is encoded, decoded and
+// applied as on another replica.
 type Memory struct {
 	mu      sync.Mutex
 	index   uint64
@@ -51,10 +50,19 @@ func NewMemory() *Memory {
 	return m
 }
 
-// MemoryOf returns a DB that changes a replica which follows no log, such as one that was read from a backup.
+// NewMemoryAt returns an empty DB in which an earlier schema is in force, as during an upgrade.
+func NewMemoryAt(inForce int) *Memory {
+	r := NewReplica()
+	if err := r.Apply(1, &Entry{Schema: inForce, Open: true, At: 1}, nil); err != nil {
+		panic(err)
+	}
+	return MemoryOf(r)
+}
+
+// MemoryOf returns a DB that updates a replica which follows no log, such as a replica that was read from a backup.
 func MemoryOf(r *Replica) *Memory { return &Memory{replica: r, index: uint64(r.Version().Rev)} }
 
-// Update implements DB. It stands for one update in the log; none waits for another.
+// Update implements DB. Each update becomes its own entry, without batching.
 func (m *Memory) Update(ctx context.Context, meta Meta, fn func(*Tx) error) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -83,7 +91,7 @@ func (m *Memory) Read(ctx context.Context) (View, error) { return m.replica.View
 // Stale implements DB.
 func (m *Memory) Stale() View { return m.replica.View() }
 
-// Snapshot returns the present state, to be written out.
+// Snapshot returns the current state, which can then be written out.
 func (m *Memory) Snapshot() Snapshot { return m.replica.Snapshot() }
 
 // Changed implements DB.
@@ -92,5 +100,5 @@ func (m *Memory) Changed() <-chan struct{} { return m.replica.Changed() }
 // Follow implements DB.
 func (m *Memory) Follow() *Follower { return m.replica.Follow() }
 
-// SealWith has secrets sealed from now on; see Replica.SealWith.
+// SealWith sets the keys that seal secrets from now on. See Replica.SealWith.
 func (m *Memory) SealWith(keys Keys) { m.replica.SealWith(keys) }

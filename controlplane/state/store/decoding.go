@@ -5,8 +5,8 @@ import (
 	"io"
 )
 
-// decoding is where the decoding of a row is. A row of this very schema has no field that
-// we lack; lenient is for older ones, which may have had fields that are gone.
+// decoding is the state of decoding one row. A row of the current schema cannot have unknown fields. lenient is set for
+// older schemas, which may have fields that were removed since.
 type decoding struct {
 	s       string
 	p       int
@@ -30,7 +30,7 @@ func (d *decoding) byte() (byte, error) {
 	return b, err
 }
 
-// null reads a null, if one comes.
+// null consumes the next value if it is null, and reports whether it was.
 func (d *decoding) null() bool {
 	if b, err := d.peek(); err == nil && b == cborNull {
 		d.p++
@@ -39,9 +39,9 @@ func (d *decoding) null() bool {
 	return false
 }
 
-// big reads n bytes that are there.
+// big reads an n-byte big-endian integer. The caller has checked that n bytes remain.
 func (d *decoding) big(n int) (x uint64) {
-	if s := d.s[d.p:]; n == 8 && len(s) >= 8 { // times, mostly
+	if s := d.s[d.p:]; n == 8 && len(s) >= 8 { // fast path, mostly for times
 		d.p += 8
 		return uint64(s[7]) | uint64(s[6])<<8 | uint64(s[5])<<16 | uint64(s[4])<<24 |
 			uint64(s[3])<<32 | uint64(s[2])<<40 | uint64(s[1])<<48 | uint64(s[0])<<56
@@ -53,7 +53,7 @@ func (d *decoding) big(n int) (x uint64) {
 	return x
 }
 
-// argument reads a head's number, whose first byte was b.
+// argument reads the argument of a CBOR head whose initial byte was b.
 func (d *decoding) argument(b byte) (uint64, error) {
 	switch b &= 31; {
 	case b < 24:
@@ -97,7 +97,7 @@ func (d *decoding) int() (int64, error) {
 
 // text reads text or bytes.
 func (d *decoding) text(major byte) (string, error) {
-	if p := d.p + 1; p <= len(d.s) { // short ones, without detours
+	if p := d.p + 1; p <= len(d.s) { // fast path for short strings
 		if n := int(d.s[d.p] ^ major); n < 24 && n <= len(d.s)-p {
 			d.p = p + n
 			return d.s[p : p+n], nil
@@ -115,7 +115,7 @@ func (d *decoding) text(major byte) (string, error) {
 	return s, nil
 }
 
-// count reads how many elements of at least some bytes come.
+// count reads the number of elements in an array or map. Each element takes at least size bytes.
 func (d *decoding) count(major byte, size int) (int, error) {
 	n, err := d.head(major)
 	if err == nil && n > uint64((len(d.s)-d.p)/size) {
@@ -126,7 +126,7 @@ func (d *decoding) count(major byte, size int) (int, error) {
 
 const maxDepth = 32
 
-// skip passes over a value.
+// skip skips one value.
 func (d *decoding) skip(depth int) error {
 	b, err := d.byte()
 	if err != nil {
@@ -148,7 +148,7 @@ func (d *decoding) skip(depth int) error {
 		if n > uint64(len(d.s)-d.p) {
 			return io.ErrUnexpectedEOF
 		}
-		for range n << (major >> 5 & 1) { // a map has two values each: 5 is odd
+		for range n << (major >> 5 & 1) { // a map (major type 5, which is odd) has two values per entry
 			if err := d.skip(depth - 1); err != nil {
 				return err
 			}

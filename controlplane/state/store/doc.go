@@ -1,10 +1,9 @@
-// Package store keeps the control plane's rows and says how a change of them
-// becomes bytes and back: tables, transactions, change sets, snapshots.
+// Package store holds the control plane's rows, and encodes and decodes changes to them. It provides tables,
+// transactions, change sets and snapshots.
 //
-// An update is a closure over a transaction. It runs once, on the leader (Line);
-// what is replicated is the rows it wrote (Entry), and every replica applies those
-// (Replica). Package consensus puts a Raft log between the two; Memory puts nothing
-// there, for tests. DESIGN.md in this folder explains the rules.
+// An update is a closure that receives a transaction. It runs once, on the leader (Line). The rows that it wrote are
+// replicated (Entry), and every replica applies them (Replica). Package consensus connects the leader to the replicas
+// with a Raft log. Memory, which is for tests, connects them directly. DESIGN.md in this folder explains the rules.
 //
 // Rows are kept encoded, in the trees of package tree.
 package store

@@ -6,16 +6,16 @@ import (
 	"sync/atomic"
 )
 
-// event is a version with what was written to make it. Who follows the state holds the last
-// one that it has seen, and goes on from there; what all have seen is garbage.
+// event is a version together with the writes that produced it. Events form a linked list. Each Follower points to the
+// last event that it has seen, so events that all followers have passed are garbage collected.
 type event struct {
 	*state
 	wrote []Write
-	known bool // else more may have been written than that
+	known bool // if false, wrote may be incomplete
 	next  atomic.Pointer[event]
 }
 
-// Follower goes from version to version and misses no write. It is for one goroutine.
+// Follower steps from version to version without missing a write. It is not safe for concurrent use.
 type Follower struct{ at *event }
 
 // Follow returns a Follower that begins at the newest version.
@@ -25,12 +25,11 @@ func (r *Replica) Follow() *Follower {
 	return &Follower{r.last}
 }
 
-// View returns the version that Next has come to, at first that of the beginning.
+// View returns the version that Next last reached, or the starting version before the first call of Next.
 func (f *Follower) View() View { return f.at.view() }
 
-// Next goes to the newest version and returns what was written since the one before, in order.
-// A row may be in it though it is as it was. known is false if the whole state was replaced:
-// then anything may differ.
+// Next advances to the newest version, and returns the writes since the previous position, in order. A write may have
+// left its row unchanged. known is false if the whole state was replaced, in which case any row may differ.
 func (f *Follower) Next() (wrote []Write, known bool) {
 	known = true
 	for n := f.at.next.Load(); n != nil; n = n.next.Load() {
@@ -46,26 +45,26 @@ type Write struct {
 	before, after any
 }
 
-// Mark stands for something that can be read and written: a row, all rows with a key in an
-// index, or a whole table or index. Two things may have one mark, rarely: who goes by marks looks
-// once too often then, never too seldom.
+// Mark identifies something that can be read and written: a row, all rows with one key in an index, or a whole table or
+// index. A mark is a hash, so collisions are possible but rare. A collision can cause an unnecessary recomputation, but
+// never a missed one.
 type Mark uint64
 
 var markSeed = maphash.MakeSeed()
 
-// markOf returns the mark of a key in a tree; without one, of the whole tree.
+// markOf returns the mark of a key in a tree. An empty key gives the mark of the whole tree.
 func markOf(slot int, key string) Mark {
 	return Mark(maphash.String(markSeed, key) + uint64(slot)*0x9E3779B97F4A7C15)
 }
 
-// Marks yields what a write changed. What was read before it, and has none of these marks among
-// its Notes, would read the same again.
+// Marks yields the marks of everything that the write changed. An earlier read whose Notes contain none of these marks
+// would return the same result again.
 func (w Write) Marks(yield func(Mark) bool) {
 	if !yield(markOf(w.t.slot, w.id)) || !yield(markOf(w.t.slot, "")) {
 		return
 	}
 	for i := range w.t.indexes {
-		x := &w.t.indexes[i]
+		x := w.t.indexes[i]
 		var had, has []string
 		if w.before != nil {
 			had = x.keys(w.before)
@@ -92,17 +91,16 @@ func (w Write) Marks(yield func(Mark) bool) {
 	}
 }
 
-// Notes are the marks of all that was read through a view.
+// Notes collects the marks of everything that was read through a view.
 type Notes struct{ marks []Mark }
 
-// Noting returns the view so that what is read through it is added to notes. It is for one
-// goroutine.
+// Noting returns a copy of the view that records its reads in notes. The copy is not safe for concurrent use.
 func (v View) Noting(notes *Notes) View {
 	v.notes = notes
 	return v
 }
 
-// Marks returns what was read, each once and in order.
+// Marks returns the marks of the recorded reads, sorted and without duplicates.
 func (n *Notes) Marks() []Mark {
 	slices.Sort(n.marks)
 	return slices.Compact(n.marks)

@@ -62,15 +62,15 @@ func agrees(t *rapid.T, r Reader, p plain, rng *rand.Rand) {
 		x := randomThing(rng, 3000)
 		from, host, tag := x.ID, x.Host, x.List[0]
 		same("from", ids(slices.Collect(things.From(r, from))), p.where(func(r row) bool { return r.ID >= from }))
-		same("by", ids(slices.Collect(things.By(r, "host", host))), p.where(func(r row) bool { return r.Host == host && host != "" }))
-		same("by one of several", ids(slices.Collect(things.By(r, "tag", tag))), p.where(func(r row) bool { return slices.Contains(r.List, tag) }))
-		same("by from", ids(slices.Collect(things.ByFrom(r, "host", host, from))), p.where(func(r row) bool { return r.Host == host && host != "" && r.ID >= from }))
+		same("by", ids(slices.Collect(thingsByHost.All(r, host))), p.where(func(r row) bool { return r.Host == host && host != "" }))
+		same("by one of several", ids(slices.Collect(thingsByTag.All(r, tag))), p.where(func(r row) bool { return slices.Contains(r.List, tag) }))
+		same("by from", ids(slices.Collect(thingsByHost.From(r, host, from))), p.where(func(r row) bool { return r.Host == host && host != "" && r.ID >= from }))
 		prefix := x.Name[:rng.IntN(len(x.Name)+1)]
-		same("prefix", ids(slices.Collect(things.Prefix(r, "name", prefix))), p.named("", prefix))
-		same("range", ids(slices.Collect(things.Range(r, "name", prefix, x.Name))), p.named(x.Name, prefix))
-		same("prefix of ids", ids(slices.Collect(things.Prefix(r, "id", from[:4]))), p.where(func(r row) bool { return strings.HasPrefix(r.ID, from[:4]) }))
+		same("prefix", ids(slices.Collect(thingsByName.Prefix(r, prefix))), p.named("", prefix))
+		same("range", ids(slices.Collect(thingsByName.Range(r, prefix, x.Name))), p.named(x.Name, prefix))
+		same("prefix of ids", ids(slices.Collect(things.Prefix(r, from[:4]))), p.where(func(r row) bool { return strings.HasPrefix(r.ID, from[:4]) }))
 		got := ""
-		if f := things.First(r, "name", x.Name); f != nil {
+		if f := thingsByName.First(r, x.Name); f != nil {
 			got = f.ID
 		}
 		same("first", got, p.where(func(r row) bool { return r.Name == x.Name && x.Name != "" }))

@@ -5,20 +5,20 @@ import (
 	"time"
 )
 
-// Line is the leader's working state: ahead of the committed one by the batches in flight
-// and the one being filled. It is for one goroutine.
+// Line is the leader's working state: the committed state, the batches in flight, and the current batch. It is not safe
+// for concurrent use.
 type Line struct {
 	tip  Version
 	at   int64
 	last time.Time // the leader's clock when the last batch began
 	sch  int       // the schema in force
 	work *working
-	body bytes.Buffer // change sets of the batch being filled
+	body bytes.Buffer // the change sets of the current batch
 	sets int
-	open bool // the batch being filled has its time
+	open bool // the current batch's time has been set
 }
 
-// Batch is a filled batch: an entry to be sent, and the state that it makes.
+// Batch is a finished batch: the entry to replicate, and the state that it produces.
 type Batch struct {
 	Version
 	Data  []byte // the encoded Entry
@@ -26,25 +26,24 @@ type Batch struct {
 	wrote []Write
 }
 
-// NewLine begins a line at the replica's newest version, which must be the one that
-// opened the leader's epoch.
+// NewLine starts a Line at the replica's newest version, which must be the version that opened the leader's epoch.
 func (r *Replica) NewLine() *Line {
 	s := r.committed.Load()
 	return &Line{tip: s.Version, at: s.at, sch: s.schema, work: newWorking(s.db)}
 }
 
-// Next returns the version that the batch being filled will make.
+// Next returns the version that the current batch will produce.
 func (l *Line) Next() Version { return Version{l.tip.Epoch, l.tip.Rev + 1} }
 
-// Sets returns how many change sets are in the batch being filled.
+// Sets returns the number of change sets in the current batch.
 func (l *Line) Sets() int { return l.sets }
 
-// Size returns the bytes of the change sets in the batch being filled.
+// Size returns the size in bytes of the change sets in the current batch.
 func (l *Line) Size() int { return l.body.Len() }
 
-// Exec runs fn on the working state. If it returns an error, panics, or writes nothing, too
-// much or what cannot be encoded, it leaves no trace and wrote is false. Else its change set is in
-// the batch being filled. All updates of a batch have one time: see tick.
+// Exec runs fn on the working state, and adds its change set to the current batch. If fn returns an error, panics,
+// writes nothing, writes too much or writes a value that cannot be encoded, it has no effect and wrote is false. All
+// updates in a batch have the same time; see tick.
 func (l *Line) Exec(now time.Time, m Meta, fn func(*Tx) error) (wrote bool, err error) {
 	if !l.open {
 		l.tick(now)
@@ -75,8 +74,8 @@ func (l *Line) Exec(now time.Time, m Meta, fn func(*Tx) error) (wrote bool, err 
 	return true, nil
 }
 
-// tick gives the batch that begins its time: now. Time never goes back, so after a leader
-// whose clock was ahead it goes on at half its speed until the clocks are there.
+// tick sets the time of a new batch, normally to now. Time never goes backward: after a leader whose clock was ahead,
+// it advances at half speed until the clock catches up.
 func (l *Line) tick(now time.Time) {
 	if !l.last.IsZero() {
 		l.at += int64(max(now.Sub(l.last), 0) / 2)
@@ -84,8 +83,8 @@ func (l *Line) tick(now time.Time) {
 	l.at, l.last = max(l.at, now.UnixNano()), now
 }
 
-// Cut ends the batch being filled and begins the next one on it. A batch without change
-// sets is good too: committed, it shows that its leader led.
+// Cut finishes the current batch, and starts the next batch on top of it. A batch without change sets is valid too:
+// committing it proves that its leader was still the leader.
 func (l *Line) Cut() *Batch {
 	e := Entry{Schema: l.sch, Epoch: l.tip.Epoch, Rev: l.tip.Rev, At: l.at, Body: l.body.Bytes()}
 	l.tip = e.Version()

@@ -20,26 +20,23 @@ func (v View) frozen(slot int) tree.Tree {
 }
 
 // first returns the first row with a key in an index, or nil.
-func (t *table) first(r Reader, index, key string) any {
-	if index == primary {
-		return r.get(rowKey{t, key})
-	}
-	if id := t.firstID(r, index, key); id != "" {
+func (t *table) first(r Reader, x *index, key string) any {
+	if id := x.firstID(r, key); id != "" {
 		return r.get(rowKey{t, id})
 	}
 	return nil
 }
 
-// firstID returns the own key of the first row with a key in an index, or "".
-func (t *table) firstID(r Reader, index, key string) string {
-	x, under := t.indexNamed(index), entryKey(key, "")
+// firstID returns the own key of the first row with a key, or "".
+func (x *index) firstID(r Reader, key string) string {
+	under := entryKey(key, "")
 	r.saw(x.slot, under)
 	return firstAfter(r.tree(x.slot), under)
 }
 
 // count returns how many keys in an index begin with a prefix.
-func (t *table) count(r Reader, index, prefix string) int {
-	x, from := t.indexNamed(index), escaped(prefix)
+func (x *index) count(r Reader, prefix string) int {
+	from := escaped(prefix)
 	r.saw(x.slot, "")
 	all := r.tree(x.slot)
 	for i := len(from) - 1; i >= 0; i-- {
@@ -50,16 +47,6 @@ func (t *table) count(r Reader, index, prefix string) int {
 	return all.Len() - all.Rank(from)
 }
 
-// indexNamed returns an index of the table.
-func (t *table) indexNamed(name string) *index {
-	for i := range t.indexes {
-		if t.indexes[i].name == name {
-			return &t.indexes[i]
-		}
-	}
-	panic(fmt.Sprintf("store: table %s has no index %q", t.name, name)) // a mistake in the program
-}
-
 // list yields all rows.
 func (t *table) list(r Reader) iter.Seq[any] { return typed[any](r, span{table: t}) }
 
@@ -68,22 +55,6 @@ type span struct {
 	table        *table
 	index        *index // nil for the tree of the rows themselves
 	prefix, from string
-}
-
-func (t *table) keySpan(index, key, id string) span {
-	from := entryKey(key, id)
-	return span{t, t.indexNamed(index), from[:len(from)-len(id)], from}
-}
-
-func (t *table) rangeSpan(index, prefix, from string) span {
-	return span{t, t.indexNamed(index), escaped(prefix), max(escaped(prefix), entryKey(from, ""))}
-}
-
-func (t *table) prefixSpan(index, prefix string) span {
-	if index == primary {
-		return span{t, nil, prefix, prefix}
-	}
-	return span{t, t.indexNamed(index), escaped(prefix), escaped(prefix)}
 }
 
 // each calls yield with the span's rows until it returns false.

@@ -7,31 +7,30 @@ import (
 	"sync/atomic"
 )
 
-// ErrRefused is every replica's answer to an entry that was not built on its last version.
-// Nothing was changed.
+// ErrRefused is returned by every replica for an entry that was not built on its newest version. Nothing was changed.
 var ErrRefused = errors.New("batch rejected: it is based on a different version of the state")
 
-// state is one version. It is never changed, only followed by another.
+// state is one version of the state. It is immutable.
 type state struct {
 	Version
-	at     int64 // the leaders' clock, never going back
-	schema int   // in force: the newest of which an entry was
+	at     int64 // the leaders' clock; it never goes backward
+	schema int   // the schema in force: the newest schema of any applied entry
 	db     *db
 }
 
 func (s *state) view() View { return View{s.Version, s.at, s.schema, s.db, nil, nil} }
 
-// Replica is the state as the log has made it so far. One goroutine, the log's, calls
-// Apply and Restore; everything else may be called by any.
+// Replica is the state that results from the log entries applied so far. Only the log's goroutine may call Apply and
+// Restore. The other methods are safe for concurrent use.
 type Replica struct {
 	committed atomic.Pointer[state]
 
 	mu      sync.Mutex
 	last    *event
-	changed chan struct{} // closed by the next version, if anybody waits for one
+	changed chan struct{} // closed when the next version is published; nil if nobody is waiting
 }
 
-// NewReplica returns an empty replica. From now on no table can be defined.
+// NewReplica returns an empty replica. No table can be defined after the first call.
 func NewReplica() *Replica {
 	r := new(Replica)
 	r.last = &event{state: &state{schema: 1, db: newDB()}}
@@ -39,9 +38,9 @@ func NewReplica() *Replica {
 	return r
 }
 
-// Apply makes the next version from the entry at an index of the log. own, if not nil, is
-// the Batch that the entry was made of here: its rows are there already. ErrRefused is an
-// answer; any other error says that this replica cannot go on, and nothing was changed.
+// Apply applies the entry at a log index to produce the next version. If own is not nil, it is the local Batch that the
+// entry was created from, and its state is adopted without decoding. ErrRefused is a normal result. Any other error
+// means that this replica cannot continue. After an error, nothing was changed.
 func (r *Replica) Apply(index uint64, e *Entry, own *Batch) error {
 	cur := r.committed.Load()
 	next := &state{Version: Version{e.Epoch, cur.Rev + 1}, at: max(cur.at, e.At), schema: max(cur.schema, e.Schema), db: cur.db}
@@ -81,8 +80,8 @@ func replay(db *db, e *Entry) (*working, error) {
 	return w, nil
 }
 
-// do writes an op's row as it stands in the log: the leader, who made it, has the same
-// bytes. One of an older schema is written again.
+// do stores an op's row with its encoding from the log, so that all replicas have the same bytes as the leader. A row
+// of an older schema is encoded again.
 func (o *Op) do(w *working, schema int) error {
 	row, err := o.Decode(schema)
 	if err != nil {
@@ -122,11 +121,11 @@ func (r *Replica) publish(next *event) {
 // View returns the newest version.
 func (r *Replica) View() View { return r.committed.Load().view() }
 
-// Version returns which version is the newest.
+// Version returns the epoch and revision of the newest version.
 func (r *Replica) Version() Version { return r.committed.Load().Version }
 
-// Changed returns a channel that is closed when there is a newer version than now. Ask for
-// it before reading, or a version may be missed.
+// Changed returns a channel that is closed when a newer version exists. Call it before you read the state, or you may
+// miss a version.
 func (r *Replica) Changed() <-chan struct{} {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -145,10 +145,10 @@ func TestBatchedUpdatesAreAsIfAlone(t *testing.T) {
 				out += fmt.Sprintf("%s=%s/%s ", x.ID, x.Name, x.Host)
 			}
 			for i := range 6 {
-				if x := things.First(r, "name", fmt.Sprint(i)); x != nil {
+				if x := thingsByName.First(r, fmt.Sprint(i)); x != nil {
 					out += fmt.Sprintf("%d:%s ", i, x.ID)
 				}
-				for x := range things.By(r, "host", fmt.Sprint("h", i)) {
+				for x := range thingsByHost.All(r, fmt.Sprint("h", i)) {
 					out += fmt.Sprintf("h%d:%s ", i, x.ID)
 				}
 			}

@@ -16,15 +16,15 @@ import (
 	"unsafe"
 )
 
-// The encoding of rows: CBOR in core deterministic form, of a struct a map by field name
-// without the fields that are zero, of a time its Unix nanoseconds. It is what a library
-// would make of it, but rows are read so often that their types' codecs are made once.
+// Rows are encoded as core deterministic CBOR. A struct is a map by field name that omits zero fields, and a time is
+// its Unix nanoseconds. A CBOR library would produce the same bytes, but rows are read so often that each type gets its
+// own codec, which is built once.
 
 // codec encodes and decodes values of one type.
 type codec struct {
 	encode func(dst []byte, v reflect.Value) ([]byte, error)
 	decode decodeFunc
-	shape  string // of the type, in words
+	shape  string // a textual description of the type
 }
 
 // The major types of CBOR.
@@ -67,16 +67,15 @@ func appendInt(dst []byte, n int64) []byte {
 	return appendHead(dst, majorUint, uint64(n))
 }
 
-// codecs has the codecs that were asked for.
-var codecs sync.Map // of *codec by codecKey
+// codecs caches the codecs that have been built.
+var codecs sync.Map // maps codecKey to *codec
 
 type codecKey struct {
 	reflect.Type
 	schema int
 }
 
-// codecOf returns the codec of a type as a schema has it: without the fields that came
-// later.
+// codecOf returns the codec of a type for a schema. It omits the fields that later schemas added.
 func codecOf(t reflect.Type, schema int) *codec {
 	k := codecKey{t, schema}
 	if c, ok := codecs.Load(k); ok {
@@ -170,7 +169,7 @@ var floatCodec = &codec{
 	"float",
 }
 
-// firstYear and lastYear are those in which Unix nanoseconds are an int64.
+// firstYear and lastYear bound the years in which Unix nanoseconds fit into an int64.
 const firstYear, lastYear = 1678, 2261
 
 var timeCodec = &codec{
@@ -201,7 +200,7 @@ var byteSliceCodec = &codec{
 	"bytes",
 }
 
-// binaryCodec is of types that say themselves what bytes they are.
+// binaryCodec returns the codec of a type that implements its own binary encoding.
 func binaryCodec(t reflect.Type) *codec {
 	decode := binaryDecoder(t)
 	if t == reflect.TypeFor[netip.Addr]() {
@@ -296,22 +295,22 @@ func mapCodec(t reflect.Type, schema int) *codec {
 	}
 }
 
-// field is one of a struct.
+// field is a struct field.
 type field struct {
 	name   string
-	head   string // its name, encoded
+	head   string // the encoded name
 	index  []int
 	offset uintptr
 	*codec
 }
 
-// fieldsOf returns a struct's fields in the order of CBOR, those of embedded structs among
-// them, without those that came after schema.
+// fieldsOf returns a struct's fields, including those of embedded structs, in CBOR's key order. It omits the fields
+// that were added after schema.
 func fieldsOf(t reflect.Type, schema int) (out []field) {
 	for i := range t.NumField() {
 		f := t.Field(i)
-		switch {
-		case since(f) > schema:
+		switch added, _ := since(f); {
+		case added > schema:
 		case f.Anonymous && f.Type.Kind() == reflect.Struct:
 			for _, in := range fieldsOf(f.Type, schema) {
 				in.index, in.offset = append([]int{i}, in.index...), f.Offset+in.offset
@@ -339,7 +338,7 @@ func structCodec(t reflect.Type, schema int) *codec {
 	}
 }
 
-// at is v.FieldByIndex, which is slow.
+// at is a faster equivalent of v.FieldByIndex.
 func (f *field) at(v reflect.Value) reflect.Value {
 	for _, i := range f.index {
 		v = v.Field(i)
@@ -378,7 +377,7 @@ func (t *table) encodeRow(dst []byte, row any) ([]byte, error) {
 	return out, nil
 }
 
-// decodeRow reads a row that was written under schema. Its strings are parts of s.
+// decodeRow decodes a row that was written with schema. The row's strings share memory with s.
 func (t *table) decodeRow(schema int, s string) (any, error) {
 	row := t.new()
 	d := decoding{s: s, lenient: schema < Schema}

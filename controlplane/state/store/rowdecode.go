@@ -11,11 +11,10 @@ import (
 	"unsafe"
 )
 
-// Rows are decoded whenever the cache does not have them, which is always in a large state:
-// a page of a listing is made of thousands. So a row is written by address: a decoder is
-// made for one type, and gets the address of a value of that type, which is zero as yet.
-// Values are written as that type or by package reflect, so the garbage collector sees
-// every pointer.
+// A row is decoded on every cache miss. In a large state nearly every read misses, and one page of a listing decodes
+// thousands of rows. For speed, decoders therefore write through pointers: each decoder is built for one type, and gets
+// the address of a zero value of that type. Values are written as their own type or through package reflect, so the
+// garbage collector sees every pointer.
 
 // decodeFunc decodes a value of one type to p.
 type decodeFunc = func(d *decoding, p unsafe.Pointer) error
@@ -102,7 +101,7 @@ func decodeAddr(d *decoding, p unsafe.Pointer) error {
 	return (*netip.Addr)(p).UnmarshalBinary([]byte(s))
 }
 
-// binaryDecoder is of types that say themselves what bytes they are.
+// binaryDecoder returns the decoder of a type that implements its own binary encoding.
 func binaryDecoder(t reflect.Type) decodeFunc {
 	return func(d *decoding, p unsafe.Pointer) error {
 		s, err := d.text(majorBytes)
@@ -143,7 +142,7 @@ func sliceDecoder(t reflect.Type, elem *codec) decodeFunc {
 		}
 		v.Grow(n)
 		v.SetLen(n)
-		v.SetCap(n) // who appends to a copy of the row must not write to its neighbour's
+		v.SetCap(n) // no spare capacity, so appending to a copy of the row cannot modify shared memory
 		return elem.decodeAll(d, v.UnsafePointer(), n, size)
 	}
 }
@@ -161,7 +160,7 @@ func arrayDecoder(t reflect.Type, elem *codec) decodeFunc {
 	}
 }
 
-// decodeAll decodes n values of a size, one after the other.
+// decodeAll decodes n consecutive values, each of the given size in memory.
 func (c *codec) decodeAll(d *decoding, p unsafe.Pointer, n int, size uintptr) error {
 	for i := range n {
 		if err := c.decode(d, unsafe.Add(p, uintptr(i)*size)); err != nil {
@@ -200,8 +199,8 @@ func mapDecoder(t reflect.Type, key, elem *codec) decodeFunc {
 	}
 }
 
-// decodeTexts is of maps of text by text, such as tags. The names of such types' parts
-// make no difference to what a map of them is in memory.
+// decodeTexts decodes a map from strings to strings, such as tags. It also handles named map, key and value types,
+// because their memory layout is the same.
 func decodeTexts(d *decoding, p unsafe.Pointer) error {
 	if d.null() {
 		*(*map[string]string)(p) = nil
@@ -244,7 +243,7 @@ func structDecoder(fields []field) decodeFunc {
 				continue
 			}
 			next = i + 1
-			if d.null() { // as libraries write what is not there
+			if d.null() { // CBOR libraries write null for an absent value
 				continue
 			}
 			f := &fields[i]
@@ -256,12 +255,12 @@ func structDecoder(fields []field) decodeFunc {
 	}
 }
 
-// name reads which field comes; it is -1 if we lack it and may. They come in our own order,
-// with some left out.
+// name reads the next field name and returns the field's index. It returns -1 for an unknown field if decoding is
+// lenient. Fields normally arrive in the order of fields, with some omitted, so the search starts at next.
 func (d *decoding) name(fields []field, next int) (int, error) {
 	rest := d.s[min(d.p, len(d.s)):]
 	for i := next; i < len(fields) && len(rest) > 1; i++ {
-		// Heads differ by length or first letter, mostly, and are two bytes or more.
+		// Most heads differ in their length or first letter, and every head has at least two bytes.
 		if head := fields[i].head; head[1] == rest[1] && head[0] == rest[0] && strings.HasPrefix(rest, head) {
 			d.p += len(head)
 			return i, nil

@@ -2,7 +2,7 @@ package store
 
 import "iter"
 
-// Rows yields the key and the row of everything in a table that Tables names. It is for checks of the whole state.
+// Rows yields every key and row of a table, given a name from Tables. It is for checks of the whole state.
 func Rows(r Reader, table string) iter.Seq2[string, any] {
 	return func(yield func(string, any) bool) {
 		t := tableNamed(table)

@@ -7,44 +7,14 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
+
+	"github.com/micacloud/mica/controlplane/state/schema"
 )
 
-// Schema is the newest version of the row encoding that this program knows. Raise it for a
-// new table, a new field or a field with a new meaning, if the newest one was released.
-// Rows of an older schema are read; of a newer one never.
-//
-// What is written is of the schema in force, which is the state's: a leader raises it when
-// all servers know more. See schemas.go.
-const Schema = 15
-
-// Index finds rows by other keys than their own. A row without keys is not in the
-// index. Unique makes Put refuse a key that another row has.
-type Index[R any] struct {
-	Name   string
-	Unique bool
-	Keys   func(R) []string
-}
-
-// by is an index of one key a row, which need not be unique. An empty key is none.
-//
-//go:noinline
-func by[R any](name string, key func(R) string) Index[R] {
-	return Index[R]{Name: name, Keys: func(r R) []string {
-		if k := key(r); k != "" {
-			return []string{k}
-		}
-		return nil
-	}}
-}
-
-// unique is an index of one key a row, which no two rows share. An empty key is none.
-//
-//go:noinline
-func unique[R any](name string, key func(R) string) Index[R] {
-	x := by(name, key)
-	x.Unique = true
-	return x
-}
+// Schema is the newest version of the row encoding that this program knows. It reads rows of older schemas, and writes the
+// schema in force; see schemas.go.
+const Schema = schema.Newest
 
 // table is a Table without its type.
 type table struct {
@@ -52,10 +22,12 @@ type table struct {
 	key      func(row any) string
 	new      func() any
 	clone    func(row any) any // a shallow copy
-	since    int               // the schema that it came with
-	indexes  []index
-	slot     int    // of its tree in a db, of rows by their keys
-	codec    *codec // of its rows
+	since    int               // the schema that added the table
+	bound    Bound
+	label    string // of a standalone table
+	indexes  []*index
+	slot     int    // the position in db.trees of its tree of rows by key
+	codec    *codec // the codec of its rows
 	secrets  []secretField
 	header   tableHeader
 	uncached bool
@@ -66,67 +38,48 @@ type index struct {
 	name   string
 	unique bool
 	keys   func(row any) []string
-	slot   int // of its tree in a db, of entryKeys
+	slot   int // the position in db.trees of its tree of entryKeys
 }
 
-// primary is the name of the index of the rows' own keys.
-const primary = "id"
-
-// schema has every table of the program. It is complete before the first replica is
-// made, and does not change after that.
-var schema struct {
+// program has every table of the program. It is complete before the first replica is created, and does not change
+// afterwards.
+var program struct {
 	sync.Mutex
 	tables map[string]*table
-	sorted []*table // by name, once the first replica is made
-	trees  int      // how many, likewise
+	sorted []*table // sorted by name; set when the first replica is created
+	trees  int      // the number of trees; set at the same time
 }
 
-// Define adds a table to the program's schema. It is called when packages are
-// initialised; a second table of a name, a malformed index name or a call after the
-// first replica was made is a mistake in the program and panics.
+// Define adds a table to the program's schema. Call it while packages are initialized. The name and the rows' field names
+// are stored in the log, so they cannot change. A table that came after the first schema says so with Since.
 //
 //go:noinline
-func Define[T any](name string, key func(*T) string, indexes ...Index[*T]) *Table[*T] {
+func Define[T any](name string, limit Bound, key func(*T) string) *Table[*T] {
 	t := &table{
-		name: name, since: 1,
+		name: name, since: 1, bound: limit,
 		new:   func() any { return new(T) },
 		clone: func(row any) any { return new(*row.(*T)) },
 		key:   func(row any) string { return key(row.(*T)) },
 	}
-	t.register(untypedIndexes(indexes))
+	t.register()
 	return &Table[*T]{t}
 }
 
-//go:noinline
-func untypedIndexes[R any](indexes []Index[R]) (out []index) {
-	for _, x := range indexes {
-		out = append(out, index{name: x.Name, unique: x.Unique, keys: func(row any) []string { return distinct(x.Keys(row.(R))) }})
+// register adds the table to the schema. It panics if the name is taken, or if a replica exists already.
+func (t *table) register() {
+	program.Lock()
+	defer program.Unlock()
+
+	if program.trees != 0 || program.tables[t.name] != nil {
+		panic(fmt.Sprintf("store: table %s: defined twice or too late", t.name))
 	}
-	return out
+	if program.tables == nil {
+		program.tables = map[string]*table{}
+	}
+	program.tables[t.name] = t
 }
 
-// register adds the table to the schema.
-func (t *table) register(indexes []index) {
-	name := t.name
-	for _, x := range indexes {
-		if x.name == "" || x.name == primary || strings.HasSuffix(x.name, "_prefix") {
-			panic(fmt.Sprintf("store: table %s: %q cannot be the name of an index", name, x.name))
-		}
-	}
-	t.indexes = indexes
-
-	schema.Lock()
-	defer schema.Unlock()
-	if schema.trees != 0 || schema.tables[name] != nil {
-		panic(fmt.Sprintf("store: table %s: defined twice or too late", name))
-	}
-	if schema.tables == nil {
-		schema.tables = map[string]*table{}
-	}
-	schema.tables[name] = t
-}
-
-// distinct drops repeated keys: a row is once in an index under a key.
+// distinct removes duplicate keys, so that an index lists a row only once under each key.
 func distinct(keys []string) []string {
 	for i := 1; i < len(keys); i++ {
 		if slices.Contains(keys[:i], keys[i]) {
@@ -144,54 +97,53 @@ func distinct(keys []string) []string {
 
 // Tables returns the names of all tables in order.
 func Tables() []string {
-	schema.Lock()
-	defer schema.Unlock()
-	return slices.Sorted(maps.Keys(schema.tables))
+	program.Lock()
+	defer program.Unlock()
+	return slices.Sorted(maps.Keys(program.tables))
 }
 
 // tableNamed returns a table of the program, or nil.
-func tableNamed(name string) *table { return schema.tables[name] }
+func tableNamed(name string) *table { return program.tables[name] }
 
-// closeSchema numbers the trees of all tables, once.
+// closeSchema assigns slots to the trees of all tables on its first call. It returns the number of trees.
 func closeSchema() (trees int) {
-	schema.Lock()
-	defer schema.Unlock()
-	if schema.trees == 0 {
-		for _, name := range slices.Sorted(maps.Keys(schema.tables)) {
-			t := schema.tables[name]
-			t.slot = schema.trees
+	program.Lock()
+	defer program.Unlock()
+	if program.trees == 0 {
+		for _, name := range slices.Sorted(maps.Keys(program.tables)) {
+			t := program.tables[name]
+			t.slot = program.trees
 			t.codec = codecOf(reflect.TypeOf(t.new()).Elem(), Schema)
 			t.secrets = secretsOf(name, reflect.TypeOf(t.new()).Elem())
 			t.owner = t.findOwner()
-			schema.trees++
+			program.trees++
 			for i := range t.indexes {
-				t.indexes[i].slot = schema.trees
-				schema.trees++
+				t.indexes[i].slot = program.trees
+				program.trees++
 			}
 			t.header = t.describe()
-			schema.sorted = append(schema.sorted, t)
+			program.sorted = append(program.sorted, t)
 		}
 	}
-	return schema.trees
+	return program.trees
 }
 
-// Key joins parts to one key of an index, such as an account and a name. Only the
-// last part may be free text.
+// Key joins parts, such as an account and a name, into one key. Only the last part may be arbitrary text.
 func Key(parts ...string) string { return strings.Join(parts, "\x1f") }
 
-// terminator ends keys in an index. No escaped key has it.
+// terminator ends each key in an index. It cannot occur in an escaped key.
 const terminator = "\x00\x01"
 
-// entryKey is a key in an index's tree: the key, terminated, and the row's own. Without
-// that it is what the entries of a key begin with.
+// entryKey returns a key in an index's tree: the escaped index key, the terminator, and the row's primary key. With an
+// empty id, it returns the prefix of all entries for the index key.
 func entryKey(key, id string) string {
 	n := strings.Count(key, "\x00")
 	out := make([]byte, 0, len(key)+n+2+len(id))
 	return string(append(append(appendEscaped(out, key), terminator...), id...))
 }
 
-// escaped is a key so that no key is the beginning of another once it is terminated, and
-// bytes sort as the keys do, whatever is in them.
+// escaped escapes a key so that no terminated key is a prefix of another. Escaping preserves the sort order, whatever
+// bytes the keys contain.
 func escaped(key string) string {
 	if !strings.Contains(key, "\x00") {
 		return key
@@ -207,3 +159,6 @@ func appendEscaped(out []byte, s string) []byte {
 	}
 	return out
 }
+
+// Due returns a time as an index key. Earlier times sort first.
+func Due(at time.Time) string { return at.UTC().Format("2006-01-02T15:04:05.000000000") }

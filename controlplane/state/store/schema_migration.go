@@ -11,7 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
-// describe says what a table is in this program.
+// describe returns the snapshot header of a table as this release defines it.
 func (t *table) describe() tableHeader {
 	h := tableHeader{Name: t.name, Shape: digest(t.codec.shape)}
 	for i := range t.indexes {
@@ -25,8 +25,8 @@ func digest(s string) []byte {
 	return sum[:8]
 }
 
-// shape is a digest of the keys that an index gives to a few rows that are made up: a
-// change of what makes its keys can be seen by it, mostly.
+// shape returns a digest of the keys that an index gives to a few synthetic rows. It detects most changes to the
+// index's key function.
 func (x *index) shape(t *table) []byte {
 	text := fmt.Sprint(t.codec.shape, x.unique)
 	for seed := range 4 {
@@ -37,7 +37,7 @@ func (x *index) shape(t *table) []byte {
 	return digest(text)
 }
 
-// probe gives every field below v a value that follows from where it is.
+// probe fills every field within v with a value that is derived from the field's path.
 func probe(v reflect.Value, path string, seed int) {
 	n := len(path) + seed
 	switch v.Interface().(type) {
@@ -89,8 +89,7 @@ func probe(v reflect.Value, path string, seed int) {
 	}
 }
 
-// recode decodes all rows of a table, as another program wrote them, and encodes them as
-// this one does.
+// recode decodes all rows of a table that another release wrote, and encodes them as this release does.
 func (t *table) recode(rows tree.Tree, schema int) (tree.Tree, error) {
 	l := tree.NewLoad(true)
 	p := tree.NewPack(true, l.Add)
@@ -117,7 +116,7 @@ func (t *table) recode(rows tree.Tree, schema int) (tree.Tree, error) {
 	return l.Tree(), nil
 }
 
-// reindex makes indexes of the rows.
+// reindex rebuilds the given indexes from the table's rows.
 func (t *table) reindex(d *db, indexes []*index) error {
 	entries := make([][]string, len(indexes))
 	for row := range t.list(View{db: d}) {
@@ -144,11 +143,11 @@ func (t *table) reindex(d *db, indexes []*index) error {
 	return nil
 }
 
-// sampleEvery is of how many blocks one row is looked at, when a snapshot is read.
+// sampleEvery is the number of leaves for each row that is checked when a snapshot is read.
 const sampleEvery = 16
 
-// sample looks whether a few rows are in the indexes as this program would have it. If they
-// are not, all indexes are made again.
+// sample checks that a few rows are indexed under the keys that this release expects. If one is not, it rebuilds all of
+// the table's indexes.
 func (t *table) sample(d *db) error {
 	for id, encoded := range d.trees[t.slot].Sample(sampleEvery) {
 		row, err := t.decodeRow(Schema, string(encoded))
@@ -169,7 +168,7 @@ func (t *table) sample(d *db) error {
 // all returns all indexes of a table.
 func (t *table) all() (out []*index) {
 	for i := range t.indexes {
-		out = append(out, &t.indexes[i])
+		out = append(out, t.indexes[i])
 	}
 	return out
 }

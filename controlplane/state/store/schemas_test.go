@@ -10,15 +10,17 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/state/schema"
 )
 
 // grown is a row whose type got fields with schema 2.
 type grown struct {
 	ID    string
-	Later string `since:"2"`
+	Later string `since:"2,optional"`
 	Inner struct {
 		Old int
-		New int `since:"2"`
+		New int `since:"2,optional"`
 	}
 	List []part
 }
@@ -26,13 +28,15 @@ type grown struct {
 type novelty struct{ ID string }
 
 type part struct {
-	Old int
-	New map[string]int `since:"2"`
+	Old     int
+	New     map[string]int `since:"2,optional"`
+	Setting []string       `since:"2"`
 }
 
 var (
-	growns = Define("test_growns", func(r *grown) string { return r.ID }, by("later", func(r *grown) string { return r.Later }))
-	newer  = Define("test_newer", func(r *novelty) string { return r.ID }).Since(2)
+	growns        = Define("test_growns", byOperator, func(r *grown) string { return r.ID })
+	grownsByLater = by(growns, "later", func(r *grown) string { return r.Later })
+	newer         = Define("test_newer", byOperator, func(r *novelty) string { return r.ID }).Since(2)
 )
 
 // olderLog returns a replica of a log that programs of schema 1 have a part in.
@@ -67,7 +71,7 @@ func commit(t *testing.T, r *Replica, fn func(*Tx) error) *Entry {
 }
 
 func full() *grown {
-	g := &grown{ID: "a", Later: "x", List: []part{{1, map[string]int{"y": 2}}}}
+	g := &grown{ID: "a", Later: "x", List: []part{{Old: 1, New: map[string]int{"y": 2}}}}
 	g.Inner.Old, g.Inner.New = 3, 4
 	return g
 }
@@ -89,10 +93,10 @@ func TestNewFieldsWaitForTheSchema(t *testing.T) {
 	if old == nil || old.Later != "" || old.Inner.Old != 3 || old.Inner.New != 0 || old.List[0].Old != 1 || old.List[0].New != nil {
 		t.Errorf("the row is %+v", old)
 	}
-	if growns.First(r.View(), "later", "x") != nil {
+	if grownsByLater.First(r.View(), "x") != nil {
 		t.Error("the row is found by a field that it does not have yet")
 	}
-	if r.View().Knows(2) {
+	if r.View().Knows(schema.Volumes) {
 		t.Error("schema 2 is in force")
 	}
 
@@ -108,16 +112,29 @@ func TestNewFieldsWaitForTheSchema(t *testing.T) {
 		t.Errorf("restored: %v, schema %d", err, restored.View().Schema())
 	}
 
-	if e := commit(t, restored, func(tx *Tx) error { return tx.Raise(2) }); e.Schema != 2 || !restored.View().Knows(2) {
+	if e := commit(t, restored, func(tx *Tx) error { return tx.Raise(2) }); e.Schema != 2 || !restored.View().Knows(schema.Volumes) {
 		t.Errorf("raised: an entry of schema %d", e.Schema)
 	}
 	commit(t, restored, func(tx *Tx) error { return errors.Join(newer.Put(tx, &novelty{"n"}), growns.Put(tx, full())) })
-	if now := growns.First(restored.View(), "later", "x"); !reflect.DeepEqual(now, full()) {
+	if now := grownsByLater.First(restored.View(), "x"); !reflect.DeepEqual(now, full()) {
 		t.Errorf("the row is %+v", now)
 	}
 	if err := restored.View().CheckIndexes(); err != nil {
 		t.Error(err)
 	}
+}
+
+func TestANewSettingIsRefusedInsteadOfDropped(t *testing.T) {
+	commit(t, olderLog(t), func(tx *Tx) error {
+		g := full()
+		g.List = append(g.List, part{Setting: []string{"on"}})
+		if err := growns.Put(tx, g); !errors.Is(err, ErrUpgrading) || !strings.Contains(err.Error(), "Setting") {
+			t.Errorf("a value in a field that came later: %v", err)
+		}
+
+		g.List[1].Setting = []string{}
+		return growns.Put(tx, g)
+	})
 }
 
 // Raising fails for what this program does not know, and a failed update raises nothing.

@@ -8,46 +8,47 @@ import (
 	"strings"
 )
 
-// Secrets are sealed in the encoding of their rows: in the log, in snapshots, in backups and in memory. Whoever reads a
-// row finds them open. A field of text or bytes says so by a tag:
+// Secrets are sealed in their rows' encoding: in the log, in snapshots, in backups and in memory. Reading a row unseals
+// them. A struct tag marks a string or []byte field as a secret:
 //
-//	Secret string `sealed:"own"`   // for its row alone: it does not open in another one
-//	Data   []byte `sealed:"alike"` // the same in many rows, which then have the same bytes, and take no more room in the log
+//	Secret string `sealed:"own"`   // bound to its row: it cannot be unsealed in another row
+//	Data   []byte `sealed:"alike"` // equal values seal to equal bytes in all rows, so the log can compress them
 //
-// Only the leader seals, when a row is put; everybody else takes the leader's bytes.
+// Only the leader seals a secret, when its row is put. The other servers store the leader's bytes.
 
-// Keys seal and open secrets. See package seal, whose Keyring it is.
+// Keys seals and unseals secrets. The Keyring of package seal implements it.
 type Keys interface {
 	SealSame(secret []byte, place string) ([]byte, error)
 	Open(sealed []byte, place string) ([]byte, error)
 	Old(sealed []byte) bool
 }
 
-// sealsSince is the schema from which on secrets are sealed: programs that do not know it read them as they are.
+// sealsSince is the first schema in which secrets are sealed. Older releases would read sealed bytes as the secret
+// itself.
 const sealsSince = 2
 
-// sealedMark begins what is sealed, in the encoding.
+// sealedMark is the prefix of a sealed secret in a row's encoding.
 const sealedMark = "\x00mica sealed\x00"
 
-// closedMark begins, in a row that was read, what could not be opened. It is made by chance, so that nothing that somebody
-// sends begins with it.
+// closedMark is the prefix, in a decoded row, of a secret that could not be unsealed. It is random, so that no user
+// input can begin with it.
 var closedMark = func() string {
 	var b [16]byte
-	_, _ = rand.Read(b[:]) // it never fails: it ends the program instead
+	_, _ = rand.Read(b[:]) // never returns an error; it crashes the program instead
 	return string(b[:])
 }()
 
-// Closed reports whether a secret of a row could not be opened, as this server's key file lacks the key.
+// Closed reports whether a row's secret could not be unsealed, because this server's key file lacks the key.
 func Closed[T string | []byte](secret T) bool { return strings.HasPrefix(string(secret), closedMark) }
 
-// secretField is one that is sealed.
+// secretField is a struct field that is sealed.
 type secretField struct {
 	index []int
 	place string // table and field
-	own   bool   // the row's key is a part of the place
+	own   bool   // the row's key is part of place
 }
 
-// secretsOf finds the fields of a row type that are sealed, also in embedded structs.
+// secretsOf returns the sealed fields of a row type, including those of embedded structs.
 func secretsOf(table string, t reflect.Type) (out []secretField) {
 	for _, f := range reflect.VisibleFields(t) {
 		how, ok := f.Tag.Lookup("sealed")
@@ -55,7 +56,7 @@ func secretsOf(table string, t reflect.Type) (out []secretField) {
 			continue
 		}
 		if isText := f.Type.Kind() == reflect.String || f.Type == reflect.TypeFor[[]byte](); !isText || how != "own" && how != "alike" {
-			panic(fmt.Sprintf("store: table %s: field %s cannot be sealed %q", table, f.Name, how)) // a mistake in the program
+			panic(fmt.Sprintf("store: table %s: field %s cannot be sealed %q", table, f.Name, how)) // a bug in Mica
 		}
 		out = append(out, secretField{f.Index, table + "/" + f.Name, how == "own"})
 	}
@@ -86,8 +87,8 @@ func (f *secretField) set(row reflect.Value, b []byte) {
 	v.SetBytes(b)
 }
 
-// seal returns a row as it is encoded. As long as there is no key a secret stays readable, and Reseal seals it when there is one: a cloud
-// whose key file is lost, or that was upgraded at this moment, goes on.
+// seal returns the row to encode, with its secrets sealed. While there is no key, a secret stays in plain text, and
+// Reseal seals it later. A cloud therefore keeps working if its key file is lost or it has just been upgraded.
 func (c *cache) seal(t *table, schema int, row any) any {
 	keys := c.keys.Load()
 	if len(t.secrets) == 0 || keys == nil || schema < sealsSince {
@@ -120,7 +121,8 @@ func (c *cache) seal(t *table, schema int, row any) any {
 	return out.Interface()
 }
 
-// open opens the secrets of a row that was decoded and that nobody else has yet. It reports whether all could be.
+// open unseals, in place, the secrets of a newly decoded row that is not shared yet. It reports whether all of them
+// could be unsealed.
 func (c *cache) open(t *table, row any) (all bool) {
 	if len(t.secrets) == 0 || row == nil {
 		return true
@@ -145,30 +147,30 @@ func (c *cache) open(t *table, row any) (all bool) {
 	return all
 }
 
-// SealWith has the secrets of rows sealed from now on, and opened. It is called before the replica has any rows.
+// SealWith sets the keys that seal and unseal the secrets in rows. Call it before the replica has any rows.
 func (r *Replica) SealWith(keys Keys) { r.committed.Load().db.cache.keys.Store(&keys) }
 
-// sameKeys gives a database that takes the place of another one's its keys.
+// sameKeys gives d the keys of the database that it replaces, and returns d.
 func (d *db) sameKeys(old *db) *db {
 	d.cache.keys.Store(old.cache.keys.Load())
 	return d
 }
 
-// Place is how far Reseal came.
+// Place is the position at which Reseal continues.
 type Place struct{ table, id string }
 
-// atOnce is how many rows Reseal looks at in one update.
+// atOnce is the number of rows that Reseal examines in one update.
 const atOnce = 1000
 
-// Reseal seals again what is readable in the state or sealed by an old key, from a place on. The next place is the zero
-// one when nothing is left.
+// Reseal seals the secrets that are in plain text or sealed with an old key, starting at from. It examines a limited
+// number of rows, and returns the position at which to continue. That position is zero when no rows are left.
 func Reseal(tx *Tx, from Place) (next Place, err error) {
 	c, looked := tx.work.db.cache, 0
 	keys := c.keys.Load()
 	if keys == nil || tx.schema < sealsSince {
 		return Place{}, nil
 	}
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		if len(t.secrets) == 0 || t.name < from.table {
 			continue
 		}
@@ -205,7 +207,7 @@ func Reseal(tx *Tx, from Place) (next Place, err error) {
 	return Place{}, nil
 }
 
-// isOld reports whether a row, as it is encoded, has a secret that is readable or sealed by an old key.
+// isOld reports whether a row, decoded but not unsealed, has a secret that is in plain text or sealed with an old key.
 func (t *table) isOld(keys Keys, row any) bool {
 	v := reflect.ValueOf(row).Elem()
 	for i := range t.secrets {

@@ -18,7 +18,7 @@ type safe struct {
 	Data   []byte `sealed:"alike"`
 }
 
-var safes = Define("test_safes", func(r *safe) string { return r.ID })
+var safes = Define("test_safes", byOperator, func(r *safe) string { return r.ID })
 
 // pair is a leader and a follower of one log.
 type pair struct {

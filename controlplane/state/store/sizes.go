@@ -14,7 +14,8 @@ import (
 
 // Every version knows how many bytes each account has in each table. The sums are derived from the rows, as indexes are.
 
-// rowOverhead is what a row counts for besides its key and its encoding: its place in the trees of its table and indexes.
+// rowOverhead is added to the size of a row's key and encoding. It covers the row's entries in the trees of its table
+// and indexes.
 const rowOverhead = 128
 
 // sizeRules is the version of the rules by which rows are counted. Raise it when you change rowOverhead or a table's owner.
@@ -57,7 +58,7 @@ type TableBytes struct {
 
 // LargestTables returns the tables in which an account has rows, the largest first.
 func LargestTables(r Reader, account string) (out []TableBytes) {
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		if n := r.size(sumKey{account, t.name}); n > 0 {
 			out = append(out, TableBytes{t.name, n})
 		}
@@ -119,7 +120,7 @@ func (w *working) commitSizes() tree.Tree {
 // recount derives the sums from the rows.
 func (d *db) recount() (tree.Tree, error) {
 	w := newWorking(&db{sizes: tree.New(true)})
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		if t.owner == nil {
 			continue
 		}
@@ -149,7 +150,8 @@ func encodeSizes(sums tree.Tree) []byte {
 	return out
 }
 
-// restoreSizes sets the sums from a snapshot's header if this program would count the same, and otherwise from the rows.
+// restoreSizes takes the sums from a snapshot's header if this release would compute the same sums. Otherwise it
+// computes them from the rows.
 func (d *db) restoreSizes(h *header) (err error) {
 	sameRows := h.Writer == Schema && !slices.ContainsFunc(h.Tables, func(th tableHeader) bool {
 		t := tableNamed(th.Name)

@@ -12,22 +12,11 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-func TestEveryTableHasOneBound(t *testing.T) {
+func TestCountedTablesHaveOwners(t *testing.T) {
 	closeSchema()
-	for _, table := range schema.sorted {
-		switch b := boundsOf(table.name); {
-		case strings.HasPrefix(table.name, "test_"):
-		case len(b) != 1:
-			t.Errorf("bounds.go names the table %s %d times. Say once what keeps it from growing without limit.", table.name, len(b))
-		case b[0].counted && table.owner == nil:
+	for _, table := range program.sorted {
+		if table.bound.counted() && table.owner == nil {
 			t.Errorf("the table %s is counted, but its rows have no field Account. Add the field, or a function to owners.", table.name)
-		}
-	}
-	for _, b := range bounds {
-		for name := range strings.FieldsSeq(b.tables) {
-			if tableNamed(name) == nil {
-				t.Errorf("%s is bounded by %s, but is not a table", name, b.by)
-			}
 		}
 	}
 }
@@ -66,7 +55,7 @@ func TestSizesFollowTheRows(t *testing.T) {
 	}
 
 	want := int64(0)
-	for d := range Dashboards.By(db.Stale(), "account", "account1") {
+	for d := range DashboardsByAccount.All(db.Stale(), "account1") {
 		want += int64(len(d.Body))
 	}
 	got := AccountBytes(db.Stale(), "account1")

@@ -12,18 +12,18 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
-// A snapshot is frames, each of a length, a checksum, and bytes: a header that says what
-// follows; for each table and each of its indexes the leaves of its tree, ended by an empty
-// frame; and a footer that counts all entries. How leaves are cut follows from what is in
-// them, so replicas with one version write the same bytes.
+// A snapshot is a sequence of frames, each with a length, a checksum and data. The first frame is a header that
+// describes the rest. The leaves of each table's tree and of each index's tree follow, and an empty frame ends each
+// tree. The last frame is a footer with the total number of entries. Leaf boundaries depend only on the content, so
+// replicas at the same version write identical bytes.
 
 type header struct {
-	Schema int           `cbor:"1,keyasint"` // in force
+	Schema int           `cbor:"1,keyasint"` // the schema in force
 	Epoch  int64         `cbor:"2,keyasint"`
 	Rev    int64         `cbor:"3,keyasint"`
 	At     int64         `cbor:"4,keyasint"`
 	Tables []tableHeader `cbor:"5,keyasint"`
-	// Writer is the Schema of the program that wrote it: its indexes are that one's.
+	// Writer is the Schema of the release that wrote the snapshot. The indexes are as that release defines them.
 	Writer int `cbor:"6,keyasint,omitempty"`
 	// Sizes has the sizes of the accounts. Older programs ignore it.
 	Sizes []byte `cbor:"7,keyasint,omitempty"`
@@ -37,10 +37,10 @@ type tableHeader struct {
 
 type indexHeader struct {
 	Name  string `cbor:"1,keyasint"`
-	Shape []byte `cbor:"2,keyasint"` // digest of what makes its keys, as far as that can be seen
+	Shape []byte `cbor:"2,keyasint"` // digest of its key function, as far as sampling can detect it
 }
 
-// maxFrame bounds what a damaged length can make us allocate.
+// maxFrame limits the allocation that a corrupt length can cause.
 const maxFrame = 64 << 20
 
 var (
@@ -49,7 +49,7 @@ var (
 	castagnoli   = crc32.MakeTable(crc32.Castagnoli)
 )
 
-// Snapshot is a version that can be written out while the replica goes on.
+// Snapshot is a version that can be written out while the replica continues to apply entries.
 type Snapshot struct{ *state }
 
 // Snapshot returns the newest version. It costs nothing: a version never changes.
@@ -76,7 +76,8 @@ func (f *frames) write(data string) error {
 	return err
 }
 
-// checksum is of a frame's length, too: else a damaged one could be another frame.
+// checksum covers a frame's length as well as its data. Otherwise a corrupt length could produce a different valid
+// frame.
 func checksum(length, data []byte) uint32 {
 	return crc32.Update(crc32.Checksum(length, castagnoli), castagnoli, data)
 }
@@ -111,9 +112,9 @@ func (s Snapshot) WriteTo(out io.Writer) (int64, error) {
 	return f.n, f.w.Flush()
 }
 
-// tables returns those that programs of the schema in force know. The others are empty.
+// tables returns the tables that exist in the schema in force. All other tables are empty.
 func (s Snapshot) tables() (out []*table) {
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		if t.since <= s.schema {
 			out = append(out, t)
 		}
@@ -138,7 +139,7 @@ func (f *frames) tree(t tree.Tree, values bool) error {
 	return f.write("")
 }
 
-// Restore replaces the state by a snapshot's. It changes nothing if it fails.
+// Restore replaces the state with the content of a snapshot. It changes nothing if it fails.
 func (r *Replica) Restore(in io.Reader) error {
 	next, err := readSnapshot(bufio.NewReaderSize(in, 1<<18))
 	if err != nil {
@@ -183,9 +184,8 @@ func readSnapshot(in *bufio.Reader) (*state, error) {
 	return next, next.db.restoreSizes(&h)
 }
 
-// read reads a table with its indexes and returns how many entries there were. What has
-// the shape that this program gives it is taken as it is if it is of a like one; the rest is
-// made again of the rows.
+// read reads a table and its indexes, and returns the number of entries. A tree is used unchanged if the writer had the
+// same Schema as this release (alike) and the tree has the expected shape. Other trees are rebuilt from the rows.
 func (h *tableHeader) read(in *bufio.Reader, into *db, schema int, alike bool) (entries int, err error) {
 	t := tableNamed(h.Name)
 	if t == nil && schema == Schema {
@@ -206,7 +206,7 @@ func (h *tableHeader) read(in *bufio.Reader, into *db, schema int, alike bool) (
 		fresh[x.Name+"\x00"+string(x.Shape)] = entered
 	}
 	if t == nil {
-		return entries, nil // a table that is gone since
+		return entries, nil // the table has since been removed
 	}
 	ours := t.header
 	if !alike || string(h.Shape) != string(ours.Shape) {
@@ -220,7 +220,7 @@ func (h *tableHeader) read(in *bufio.Reader, into *db, schema int, alike bool) (
 		if entered, ok := fresh[x.Name+"\x00"+string(x.Shape)]; ok && alike {
 			into.trees[t.indexes[i].slot] = entered
 		} else {
-			missing = append(missing, &t.indexes[i])
+			missing = append(missing, t.indexes[i])
 		}
 	}
 	if len(missing) > 0 {
@@ -262,7 +262,7 @@ func readFrame(in *bufio.Reader) (string, error) {
 	if n <= peeked {
 		data, err = in.Peek(int(n))
 	} else {
-		var b bytes.Buffer // more memory only if more comes
+		var b bytes.Buffer // grows only as data arrives
 		_, err = io.CopyN(&b, in, int64(n))
 		data = b.Bytes()
 	}
@@ -279,5 +279,5 @@ func readFrame(in *bufio.Reader) (string, error) {
 	return s, err
 }
 
-// peeked is what frames are small: they are copied once.
+// peeked is the largest frame that is read directly from the reader's buffer, and so is copied only once.
 const peeked = 1 << 16

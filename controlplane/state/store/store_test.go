@@ -25,9 +25,12 @@ type row struct {
 }
 
 var (
-	things = Define("test_things", func(r *row) string { return r.ID }, unique("name", func(r *row) string { return r.Name }),
-		by("host", func(r *row) string { return r.Host }), Index[*row]{Name: "tag", Keys: func(r *row) []string { return r.List }})
-	unhappy = Define("test_unhappy", func(r *struct {
+	things       = Define("test_things", byOperator, func(r *row) string { return r.ID })
+	thingsByName = unique(things, "name", func(r *row) string { return r.Name })
+	thingsByHost = by(things, "host", func(r *row) string { return r.Host })
+	thingsByTag  = byEach(things, "tag", func(r *row) []string { return r.List })
+
+	unhappy = Define("test_unhappy", byOperator, func(r *struct {
 		ID string
 		C  chan int
 	}) string {
@@ -73,26 +76,26 @@ func TestTables(t *testing.T) {
 		{"get", things.Get(v, "b").Name, "x"},
 		{"list", ids(slices.Collect(things.List(v))), "a ab b c d"},
 		{"from", ids(slices.Collect(things.From(v, "aa"))), "ab b c d"},
-		{"by", ids(slices.Collect(things.By(v, "host", "h1"))), "a b"},
-		{"by a key with a zero byte", ids(slices.Collect(things.By(v, "host", "h\x00"))), "d"},
-		{"by one key that is another's beginning", ids(slices.Collect(things.By(v, "host", "h"))), ""},
-		{"by one of several keys", ids(slices.Collect(things.By(v, "tag", "q"))), "b"},
-		{"prefix of an index", ids(slices.Collect(things.Prefix(v, "host", "h1"))), "a b c"},
-		{"prefix of keys", ids(slices.Collect(things.Prefix(v, "id", "a"))), "a ab"},
-		{"first", things.First(v, "name", "y").ID, "a"},
+		{"by", ids(slices.Collect(thingsByHost.All(v, "h1"))), "a b"},
+		{"by a key with a zero byte", ids(slices.Collect(thingsByHost.All(v, "h\x00"))), "d"},
+		{"by one key that is another's beginning", ids(slices.Collect(thingsByHost.All(v, "h"))), ""},
+		{"by one of several keys", ids(slices.Collect(thingsByTag.All(v, "q"))), "b"},
+		{"prefix of an index", ids(slices.Collect(thingsByHost.Prefix(v, "h1"))), "a b c"},
+		{"prefix of keys", ids(slices.Collect(things.Prefix(v, "a"))), "a ab"},
+		{"first", thingsByName.First(v, "y").ID, "a"},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: %q, want %q", c.what, c.got, c.want)
 		}
 	}
-	if things.Get(v, "nobody") != nil || things.First(v, "name", "z") != nil {
+	if things.Get(v, "nobody") != nil || thingsByName.First(v, "z") != nil {
 		t.Error("an absent row was found")
 	}
 	update(t, db, func(tx *Tx) error { return errors.Join(things.Delete(tx, "b"), things.Delete(tx, "nobody")) })
 	if things.Get(v, "b") == nil {
 		t.Error("a view changed")
 	}
-	if v = db.Stale(); things.Get(v, "b") != nil || things.First(v, "name", "x") != nil || ids(slices.Collect(things.By(v, "tag", "p"))) != "" {
+	if v = db.Stale(); things.Get(v, "b") != nil || thingsByName.First(v, "x") != nil || ids(slices.Collect(thingsByTag.All(v, "p"))) != "" {
 		t.Error("a deleted row is still found")
 	}
 }
@@ -109,7 +112,7 @@ func TestUniqueKeysAreKept(t *testing.T) {
 	update(t, db, func(tx *Tx) error {
 		return errors.Join(things.Put(tx, &row{ID: "a", Name: "y"}), things.Put(tx, &row{ID: "b", Name: "x"}), things.Put(tx, &row{ID: "a", Name: "y", N: 1}))
 	})
-	if v := db.Stale(); things.First(v, "name", "x").ID != "b" || things.First(v, "name", "y").N != 1 {
+	if v := db.Stale(); thingsByName.First(v, "x").ID != "b" || thingsByName.First(v, "y").N != 1 {
 		t.Error("the name did not move")
 	}
 }
@@ -334,7 +337,7 @@ func TestByFrom(t *testing.T) {
 	}
 	for from, want := range map[string]int{"": 5, "vpc-2-2": 3, "vpc-2": 3, "vpc-4-2": 1, "vpc-5": 0} {
 		n := 0
-		for v := range VPCs.ByFrom(db.Stale(), "account", "2", from) {
+		for v := range VPCsByAccount.From(db.Stale(), "2", from) {
 			if n++; v.Account != "2" || v.ID < from {
 				t.Errorf("from %q there is %+v", from, v)
 			}
@@ -362,7 +365,7 @@ func TestWritesWhileGoingThrough(t *testing.T) {
 			return err
 		}
 		outer := 0
-		for r := range things.By(tx, "host", "a") {
+		for r := range thingsByHost.All(tx, "a") {
 			if outer++; r.N != 0 {
 				t.Fatalf("%s has a later write", r.ID)
 			}
@@ -380,7 +383,7 @@ func TestWritesWhileGoingThrough(t *testing.T) {
 				if want := 501; seen != want {
 					t.Fatalf("%d rows, want %d", seen, want)
 				}
-				for _, x := range slices.Collect(things.By(tx, "host", "b")) {
+				for _, x := range slices.Collect(thingsByHost.All(tx, "b")) {
 					if strings.HasSuffix(x.ID, "+") {
 						if err := things.Delete(tx, x.ID); err != nil {
 							return err
@@ -399,7 +402,7 @@ func TestWritesWhileGoingThrough(t *testing.T) {
 		}
 		return nil
 	})
-	if n := len(slices.Collect(things.By(db.Stale(), "host", "b"))); n != 501 {
+	if n := len(slices.Collect(thingsByHost.All(db.Stale(), "b"))); n != 501 {
 		t.Error(n)
 	}
 	if err := db.Stale().CheckIndexes(); err != nil {

@@ -25,6 +25,32 @@ func (t *Table[R]) Uncached() *Table[R] {
 	return t
 }
 
+// Standalone declares that no other row refers to the table's rows, and that nothing but the row exists of its resource.
+// The removal of an account then deletes its rows, and lists them under a label such as "Customer gateways". The table's
+// first index must be by account.
+//
+//go:noinline
+func (t *Table[R]) Standalone(label string) *Table[R] {
+	t.table.label = label
+	return t
+}
+
+// StandaloneTables yields the label and the index by account of each standalone table, in the order of their names.
+func StandaloneTables(yield func(label string, byAccount *Index[any]) bool) {
+	for _, name := range Tables() {
+		t := tableNamed(name)
+		if t.label == "" {
+			continue
+		}
+		if len(t.indexes) == 0 || t.indexes[0].name != "account" {
+			panic("store: the first index of the standalone table " + name + " is not by account")
+		}
+		if !yield(t.label, &Index[any]{&Table[any]{t}, t.indexes[0]}) {
+			return
+		}
+	}
+}
+
 // Name returns the table's name, as Tables lists it.
 func (t *Table[R]) Name() string { return t.table.name }
 
@@ -40,25 +66,6 @@ func (t *Table[R]) Get(r Reader, id string) R {
 	row, _ := r.get(rowKey{t.table, id}).(R)
 	return row
 }
-
-// First returns the first row with a key in an index, or nil.
-//
-//go:noinline
-func (t *Table[R]) First(r Reader, index, key string) R {
-	row, _ := t.table.first(r, index, key).(R)
-	return row
-}
-
-// Has reports whether a row has a key in an index.
-//
-//go:noinline
-func (t *Table[R]) Has(r Reader, index, key string) bool { return t.table.firstID(r, index, key) != "" }
-
-// Count returns how many keys in an index begin with a prefix. That is the number of rows, unless a row has two such keys.
-// Its cost does not depend on the result.
-//
-//go:noinline
-func (t *Table[R]) Count(r Reader, index, prefix string) int { return t.table.count(r, index, prefix) }
 
 // Account returns the account of the row with a key. It is "" if the row does not exist, or the table is not counted.
 //
@@ -98,32 +105,11 @@ func (t *Table[R]) From(r Reader, id string) iter.Seq[R] {
 	return typed[R](r, span{table: t.table, from: id})
 }
 
-// By yields the rows with a key in an index, in the order of their own keys.
+// Prefix yields the rows whose keys begin with prefix, in the order of their keys.
 //
 //go:noinline
-func (t *Table[R]) By(r Reader, index, key string) iter.Seq[R] { return t.ByFrom(r, index, key, "") }
-
-// ByFrom is like By, but starts at a row's own key.
-//
-//go:noinline
-func (t *Table[R]) ByFrom(r Reader, index, key, id string) iter.Seq[R] {
-	return typed[R](r, t.table.keySpan(index, key, id))
-}
-
-// Range yields the rows whose keys in an index begin with prefix and are not less than from, in the order of those keys.
-// It is for indexes with one key for each row.
-//
-//go:noinline
-func (t *Table[R]) Range(r Reader, index, prefix, from string) iter.Seq[R] {
-	return typed[R](r, t.table.rangeSpan(index, prefix, from))
-}
-
-// Prefix yields the rows whose keys in an index begin with prefix, in the order of those keys. The index "id" has the rows'
-// own keys.
-//
-//go:noinline
-func (t *Table[R]) Prefix(r Reader, index, prefix string) iter.Seq[R] {
-	return typed[R](r, t.table.prefixSpan(index, prefix))
+func (t *Table[R]) Prefix(r Reader, prefix string) iter.Seq[R] {
+	return typed[R](r, span{t.table, nil, prefix, prefix})
 }
 
 // Put adds a row, or replaces the row with the same key. It returns an ExistsError if another row has one of its unique

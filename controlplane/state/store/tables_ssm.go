@@ -9,50 +9,69 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// The tables of Run Command, State Manager and Session Manager. An index "owner" is by Key(account, region).
+// The tables of Systems Manager.
 var (
-	ManagedNodes = Define("managed_nodes", func(r *model.ManagedNode) string { return r.ID },
-		by("owner", func(r *model.ManagedNode) string { return Key(r.Account, r.Region) })).Since(11)
-	Inventories = Define("inventories", func(r *model.Inventory) string { return r.ID }).Since(11)
-	PatchStates = Define("patch_states", func(r *model.PatchState) string { return r.ID }).Since(11)
+	Parameters        = Define("parameters", byQuota, func(r *model.Parameter) string { return r.ID }).Since(2)
+	ParametersByOwner = byOwner(Parameters)
 
-	// Documents and their versions have an index "key", because Count needs an index.
-	SSMDocuments = Define("ssm_documents", func(r *model.SSMDocument) string { return r.ID },
-		by("key", func(r *model.SSMDocument) string { return r.ID })).Since(11)
-	SSMDocumentVersions = Define("ssm_document_versions", func(r *model.SSMDocumentVersion) string { return r.ID },
-		by("key", func(r *model.SSMDocumentVersion) string { return r.ID })).Since(11)
+	ParameterVersions = Define("parameter_versions", byQuota,
+		func(r *model.ParameterVersion) string { return r.ID }).Since(2)
 
-	// Commands have an index "newest" by Key(account, region, NewestFirst), and "ended" by endedKey.
-	Commands = Define("commands", func(r *model.Command) string { return r.ID },
-		by("newest", func(r *model.Command) string { return Key(r.Account, r.Region, NewestFirst(r.Requested, r.ID)) }),
-		by("ended", func(r *model.Command) string { return endedKey(r.Owned, r.Ended) })).Since(11)
+	ManagedNodes = Define("managed_nodes", perResource,
+		func(r *model.ManagedNode) string { return r.ID }).Since(11)
+	ManagedNodesByOwner = byOwner(ManagedNodes)
 
-	// Invocations have an index "status" by Key(status, command).
-	Invocations = Define("invocations", func(r *model.Invocation) string { return r.ID },
-		by("owner", func(r *model.Invocation) string { return Key(r.Account, r.Region) }),
-		by("command", func(r *model.Invocation) string { return r.Command }),
-		by("status", func(r *model.Invocation) string { return Key(string(r.Status), r.Command) })).Since(11)
+	Inventories = Define("inventories", onePerResource, func(r *model.Inventory) string { return r.ID }).Since(11)
 
-	// StepOutputs have an index "block" with one Key(account, Due(created), number) for each block, so that Count returns
-	// the space that an account uses.
-	StepOutputs = Define("step_outputs", func(r *model.StepOutput) string { return r.ID },
-		Index[*model.StepOutput]{Name: "block", Keys: func(r *model.StepOutput) (keys []string) {
-			for n := range int(r.Blocks) {
-				keys = append(keys, Key(r.Account, Due(r.Created), strconv.Itoa(n)))
-			}
-			return keys
-		}}).Since(11)
+	PatchStates = Define("patch_states", onePerResource, func(r *model.PatchState) string { return r.ID }).Since(11)
 
-	SSMAssociations = Define("ssm_associations", func(r *model.SSMAssociation) string { return r.ID },
-		by("owner", func(r *model.SSMAssociation) string { return Key(r.Account, r.Region) })).Since(11)
-	AssociationResults = Define("association_results", func(r *model.AssociationResult) string { return r.ID },
-		by("association", func(r *model.AssociationResult) string { return r.Association }),
-		by("instance", func(r *model.AssociationResult) string { return r.Instance })).Since(11)
+	// Documents and their versions have an index of their own keys, because Count needs an index.
+	SSMDocuments      = Define("ssm_documents", byQuota, func(r *model.SSMDocument) string { return r.ID }).Since(11)
+	SSMDocumentsByKey = by(SSMDocuments, "key", func(r *model.SSMDocument) string { return r.ID })
 
-	// SSMSessions have the same indexes as Commands.
-	SSMSessions = Define("ssm_sessions", func(r *model.SSMSession) string { return r.ID },
-		by("newest", func(r *model.SSMSession) string { return Key(r.Account, r.Region, NewestFirst(r.Started, r.ID)) }),
-		by("ended", func(r *model.SSMSession) string { return endedKey(r.Owned, r.Ended) })).Since(11)
+	SSMDocumentVersions = Define("ssm_document_versions", byQuota,
+		func(r *model.SSMDocumentVersion) string { return r.ID }).Since(11)
+	SSMDocumentVersionsByKey = by(SSMDocumentVersions, "key", func(r *model.SSMDocumentVersion) string { return r.ID })
+
+	Commands         = Define("commands", byCountAndAge, func(r *model.Command) string { return r.ID }).Since(11)
+	CommandsByNewest = by(Commands, "newest",
+		func(r *model.Command) string { return Key(r.Account, r.Region, NewestFirst(r.Requested, r.ID)) })
+	CommandsByEnded = by(Commands, "ended", func(r *model.Command) string { return endedKey(r.Owned, r.Ended) })
+
+	Invocations = Define("invocations", byCountAndAge,
+		func(r *model.Invocation) string { return r.ID }).Since(11)
+	InvocationsByOwner   = byOwner(Invocations)
+	InvocationsByCommand = by(Invocations, "command", func(r *model.Invocation) string { return r.Command })
+	InvocationsByStatus  = by(Invocations, "status",
+		func(r *model.Invocation) string { return Key(string(r.Status), r.Command) })
+
+	// StepOutputsByBlock has a key for each block, so that Count returns the space that an account uses.
+	StepOutputs = Define("step_outputs", oldestDeleted,
+		func(r *model.StepOutput) string { return r.ID }).Since(11)
+	StepOutputsByBlock = byEach(StepOutputs, "block", func(r *model.StepOutput) (keys []string) {
+		for n := range int(r.Blocks) {
+			keys = append(keys, Key(r.Account, Due(r.Created), strconv.Itoa(n)))
+		}
+		return keys
+	})
+
+	SSMAssociations = Define("ssm_associations", byQuota,
+		func(r *model.SSMAssociation) string { return r.ID }).Since(11)
+	SSMAssociationsByOwner = byOwner(SSMAssociations)
+
+	AssociationResults = Define("association_results", onePerResource,
+		func(r *model.AssociationResult) string { return r.ID }).Since(11)
+	AssociationResultsByAssociation = by(AssociationResults, "association",
+		func(r *model.AssociationResult) string { return r.Association })
+	AssociationResultsByInstance = by(AssociationResults, "instance",
+		func(r *model.AssociationResult) string { return r.Instance })
+
+	SSMSessions = Define("ssm_sessions", byCountAndAge,
+		func(r *model.SSMSession) string { return r.ID }).Since(11)
+	SSMSessionsByNewest = by(SSMSessions, "newest",
+		func(r *model.SSMSession) string { return Key(r.Account, r.Region, NewestFirst(r.Started, r.ID)) })
+	SSMSessionsByEnded = by(SSMSessions, "ended",
+		func(r *model.SSMSession) string { return endedKey(r.Owned, r.Ended) })
 )
 
 // NewestFirst returns a key by which later rows sort before earlier ones.

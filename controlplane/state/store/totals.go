@@ -8,11 +8,10 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 )
 
-// Sums over an account's rows come from counting entries of indexes: that takes no longer for
-// many rows than for few, needs no row of its own that could be wrong, and knows what an older
-// program wrote.
+// Sums over an account's rows are computed by counting index entries. The cost does not depend on the number of rows,
+// no separate counter row can become wrong, and rows that an older release wrote are included.
 
-// runningType is where an instance that runs, or is to, is in the index "running".
+// runningType returns an instance's key in the index "running", or "" if its desired state is not running.
 func runningType(i *model.Instance) string {
 	if i.Effective() != model.WantRunning {
 		return ""
@@ -20,21 +19,20 @@ func runningType(i *model.Instance) string {
 	return Key(i.Account, i.Region, i.Type, "")
 }
 
-// RunningTypes yields the instance types of an account's running instances in a region, with how
-// many there are of each, and one of them.
+// RunningTypes yields one example instance and the number of instances for each type that an account runs in a region.
 func RunningTypes(r Reader, account, region string) iter.Seq2[*model.Instance, int] {
 	return func(yield func(*model.Instance, int) bool) {
 		all, from := Key(account, region, ""), ""
 		for {
 			var first *model.Instance
-			for first = range Instances.Range(r, "running", all, from) {
+			for first = range InstancesByRunning.Range(r, all, from) {
 				break
 			}
 			if first == nil {
 				return
 			}
 			of := runningType(first)
-			if !yield(first, Instances.Count(r, "running", of)) {
+			if !yield(first, InstancesByRunning.Count(r, of)) {
 				return
 			}
 			from = of + "\x00"
@@ -42,7 +40,7 @@ func RunningTypes(r Reader, account, region string) iter.Seq2[*model.Instance, i
 	}
 }
 
-// volumeSizes is where a volume is in the index "gib": once for each binary digit of its size.
+// volumeSizes returns a volume's keys in the index "gib": one key for each bit that is set in its size.
 func volumeSizes(v *model.Volume) (out []string) {
 	if v.State == model.VolumeDeleting {
 		return nil
@@ -57,18 +55,18 @@ func sizeKey(account, region, kind string, digit int) string {
 	return Key(account, region, kind, strconv.Itoa(digit), "")
 }
 
-// maxVolumeDigits is how many binary digits a volume's size in GiB may have.
+// maxVolumeDigits is the maximum number of bits in a volume's size in GiB.
 const maxVolumeDigits = 20
 
-// VolumeGiB returns how many GiB an account's volumes of a type have in a region.
+// VolumeGiB returns the total size in GiB of an account's volumes of one type in a region.
 func VolumeGiB(r Reader, account, region, kind string) (gib int) {
 	for digit := range maxVolumeDigits {
-		gib += Volumes.Count(r, "gib", sizeKey(account, region, kind, digit)) << digit
+		gib += VolumesByGiB.Count(r, sizeKey(account, region, kind, digit)) << digit
 	}
 	return gib
 }
 
-// snapshotSizes lists a snapshot in the index "gib" once for each binary digit of its size.
+// snapshotSizes returns a snapshot's keys in the index "gib": one key for each bit that is set in its size.
 func snapshotSizes(s *model.Snapshot) (out []string) {
 	if s.State == model.SnapshotDeleted || s.State == model.SnapshotError || s.Backup != "" {
 		return nil
@@ -83,7 +81,7 @@ func snapshotSizes(s *model.Snapshot) (out []string) {
 // and the operator's backups, which the account cannot delete.
 func SnapshotGiB(r Reader, account, region string) (gib int) {
 	for digit := range maxVolumeDigits {
-		gib += Snapshots.Count(r, "gib", sizeKey(account, region, "", digit)) << digit
+		gib += SnapshotsByGiB.Count(r, sizeKey(account, region, "", digit)) << digit
 	}
 	return gib
 }

@@ -6,17 +6,18 @@ import (
 	"runtime/debug"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
 var (
-	// ErrExists says that a unique key is taken by another row.
+	// ErrExists means that another row already has a unique key.
 	ErrExists = errors.New("already exists")
-	// ErrReadOnly says that a write was tried in a transaction that only reads.
+	// ErrReadOnly means that a write was attempted in a read-only transaction.
 	ErrReadOnly = errors.New("transaction is read-only")
 )
 
-// ExistsError is the ErrExists of one key.
+// ExistsError is an ErrExists that names the conflicting key.
 type ExistsError struct{ Table, Index, Key string }
 
 // Error implements error.
@@ -24,34 +25,33 @@ func (e *ExistsError) Error() string {
 	return fmt.Sprintf("%s with %s %q: %v", e.Table, e.Index, e.Key, ErrExists)
 }
 
-// Is makes an ExistsError an ErrExists.
+// Is makes errors.Is match an ExistsError with ErrExists.
 func (e *ExistsError) Is(target error) bool { return target == ErrExists }
 
-// Reader is what tables are read through: a View or a Tx.
+// Reader provides read access to tables. It is a View or a Tx.
 type Reader interface {
-	// tree returns a tree as it is before the next write, or, if it is held, for as long as
-	// that; hold adds to how many hold it.
+	// tree returns a tree that is valid until the next write, or for as long as the tree is held. hold adds n to the
+	// number of holders.
 	tree(slot int) tree.Tree
 	hold(slot, n int)
 	frozen(slot int) tree.Tree
-	// saw notes what is read, for those who want to know.
+	// saw records a read, if the view has Notes.
 	saw(slot int, key string)
 	get(rowKey) any
 	rows() *cache
 	size(sumKey) int64
-	// Knows reports whether all servers understand a schema.
-	Knows(schema int) bool
+	// Knows reports whether all servers understand a feature.
+	Knows(schema.Feature) bool
 }
 
-// View reads one version of the state, which never changes. Any number of goroutines
-// may use it. The View within a Tx is the Tx's own: it sees the writes, and is good for as
-// long.
+// View reads one immutable version of the state, and is safe for concurrent use. The View inside a Tx is an exception:
+// it sees the transaction's writes, and is valid only as long as the Tx.
 type View struct {
 	version Version
 	at      int64
-	schema  int // in force
+	schema  int // the schema in force
 	db      *db
-	work    *working // of a Tx that writes
+	work    *working // set in a Tx that can write
 	notes   *Notes
 }
 
@@ -81,18 +81,18 @@ func (v View) rows() *cache { return v.db.cache }
 // Version returns which version of the state this is.
 func (v View) Version() Version { return v.version }
 
-// Time returns when the version was made, by the leader's clock, UTC. It never goes
-// back from one version to the next.
+// Time returns when the version was created, by the leader's clock, in UTC. It never decreases from one version to the
+// next.
 func (v View) Time() time.Time { return time.Unix(0, v.at).UTC() }
 
-// ReadOnly returns a transaction for handlers that only read: writing fails with
-// ErrReadOnly, and Now is now.
+// ReadOnly returns a transaction for handlers that only read. Writes fail with ErrReadOnly, and Now returns the time of
+// this call.
 func (v View) ReadOnly() *Tx {
 	return &Tx{View: v, now: max(v.at, time.Now().UnixNano()), readOnly: true}
 }
 
-// Rehearse runs fn on a version of the state as an update would, and drops what it wrote.
-// It returns what would have been changed, in the order of the first writes.
+// Rehearse is a dry run: it runs fn on a version of the state as an update would, and discards the writes. It returns
+// the changes that the update would have made, in the order of each row's first write.
 func Rehearse(v View, fn func(*Tx) error) ([]Change, error) {
 	w := newWorking(v.db)
 	tx := newTx(v.version, w, max(v.at, time.Now().UnixNano()), v.schema)
@@ -106,24 +106,24 @@ func Rehearse(v View, fn func(*Tx) error) ([]Change, error) {
 	return out, nil
 }
 
-// Tx is what an update sees: the newest state with its own writes. It is good until the
-// update's closure returns, and for one goroutine.
+// Tx is the transaction of an update. It reads the newest state and its own writes. It is valid until the update's
+// closure returns, and is not safe for concurrent use.
 type Tx struct {
 	View
 	now      int64
 	readOnly bool
 	changes  []change
-	at       map[rowKey]int // into changes, once there are many
-	logged   int            // about what the changes take in the log
+	at       map[rowKey]int // indexes into changes; nil while there are few
+	logged   int            // the approximate size of the changes in the log
 }
 
-// newTx opens a transaction that writes to a batch at a time.
+// newTx starts a transaction with the time at that writes to a batch's working state.
 func newTx(v Version, w *working, at int64, schema int) *Tx {
 	return &Tx{View: View{v, at, schema, w.db, w, nil}, now: at}
 }
 
-// protect runs fn, and makes a panic of it an error: one bad request must not end the
-// server, and the transaction is dropped either way.
+// protect runs fn, and converts a panic into an error. One bad request must not crash the server, and the transaction
+// is discarded in either case.
 func protect(fn func(*Tx) error, tx *Tx) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -133,7 +133,7 @@ func protect(fn func(*Tx) error, tx *Tx) (err error) {
 	return fn(tx)
 }
 
-// Now returns the time of the update, UTC: every replica stores the same one.
+// Now returns the time of the update, in UTC. Every replica stores the same time.
 func (tx *Tx) Now() time.Time { return time.Unix(0, tx.now).UTC() }
 
 // Change is a row that a transaction wrote. Before and After are pointers to the table's
@@ -151,15 +151,14 @@ type rowKey struct {
 type change struct {
 	rowKey
 	before, after any
-	encoded       []byte // after's
-	was           []byte // before's, of rows with secrets: they may have been sealed by another key
+	encoded       []byte // the encoding of after
+	was           []byte // the encoding of before, if it has secrets, which may be sealed with another key
 }
 
-// many is how many changes are searched one by one.
+// many is the largest number of changes that is searched linearly.
 const many = 8
 
-// note remembers a write: each row counts once, with what it was before the first write
-// and what it is after the last one.
+// note records a write. Each row is recorded once, with its value before the first write and after the last write.
 func (tx *Tx) note(k rowKey, before, after any, encoded, was []byte) {
 	i, found := 0, false
 	if tx.at != nil {
@@ -177,7 +176,7 @@ func (tx *Tx) note(k rowKey, before, after any, encoded, was []byte) {
 		tx.changes[i].after, tx.changes[i].encoded = after, encoded
 		return
 	}
-	tx.logged += len(k.t.name) + len(k.id) // what a deletion takes
+	tx.logged += len(k.t.name) + len(k.id) // the size of a deletion in the log
 	tx.changes = append(tx.changes, change{k, before, after, encoded, was})
 	if tx.at == nil && len(tx.changes) > many {
 		tx.at = make(map[rowKey]int, 4*many)
@@ -189,8 +188,8 @@ func (tx *Tx) note(k rowKey, before, after any, encoded, was []byte) {
 	}
 }
 
-// Changes returns what the transaction has written so far, in the order of the first writes. It
-// must not be changed.
+// Changes returns the transaction's changes so far, in the order of each row's first write. The caller must not modify
+// the rows.
 func (tx *Tx) Changes() []Change {
 	out := make([]Change, 0, len(tx.changes))
 	for _, c := range tx.changes {
@@ -199,7 +198,7 @@ func (tx *Tx) Changes() []Change {
 	return out
 }
 
-// effects drops the rows that are as absent as they were before.
+// effects returns the changes, without the rows that the transaction both created and deleted.
 func (tx *Tx) effects() []change {
 	kept := tx.changes[:0]
 	for _, c := range tx.changes {
@@ -226,8 +225,8 @@ func (tx *Tx) put(t *table, row any) error {
 	}
 	k := rowKey{t, id}
 	for i := range t.indexes {
-		x := &t.indexes[i]
-		keys := x.keys(row) // of all indexes before anything is written: one may panic
+		x := t.indexes[i]
+		keys := x.keys(row) // computed for all indexes before any write, because a key function may panic
 		for i := 0; x.unique && i < len(keys); i++ {
 			if owner := tx.work.owner(x, keys[i]); owner != "" && owner != id {
 				return &ExistsError{t.name, x.name, keys[i]}
@@ -237,7 +236,7 @@ func (tx *Tx) put(t *table, row any) error {
 	return tx.set(k, tx.work.get(k), t.clone(row)) // the caller may reuse its row
 }
 
-// set writes and remembers that.
+// set writes a row and records the change.
 func (tx *Tx) set(k rowKey, before, after any) error {
 	var encoded, was []byte
 	if after != nil {

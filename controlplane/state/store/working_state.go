@@ -7,8 +7,8 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store/tree"
 )
 
-// db is one version of all tables: a tree of encoded rows for each, and one of keys for
-// each index. It never changes.
+// db is one immutable version of all tables. It has a tree of encoded rows for each table, and a tree of keys for each
+// index.
 type db struct {
 	trees []tree.Tree // by slot
 	sizes tree.Tree   // by sumKey
@@ -18,7 +18,7 @@ type db struct {
 // newDB returns a database without rows.
 func newDB() *db {
 	d := &db{make([]tree.Tree, closeSchema()), tree.New(true), new(cache)}
-	for _, t := range schema.sorted {
+	for _, t := range program.sorted {
 		d.trees[t.slot] = tree.New(true)
 		for _, x := range t.indexes {
 			d.trees[x.slot] = tree.New(false)
@@ -41,25 +41,25 @@ func (d *db) get(t *table, id string) any {
 
 var buffers = sync.Pool{New: func() any { return new([]byte) }}
 
-// working is the state with the writes of one batch so far. A failed update is undone row
-// by row, so that the batch's trees are copied once and not for each update.
+// working is the state with the current batch's writes applied. A failed update is undone row by row, so that the trees
+// are copied once for each batch instead of once for each update.
 type working struct {
 	db    *db
 	edits []*tree.Edit // by slot; nil where nothing was written
-	held  []int        // by slot, how many are going through the tree
+	held  []int        // by slot, the number of iterations in progress
 	rows  map[rowKey]any
-	wrote []Write // in order; what was undone is in it, too
+	wrote []Write // in order, including the writes that were undone
 	tree.Scratch
 
 	resized []resize         // in order, like wrote
-	grown   map[sumKey]int64 // since db
+	grown   map[sumKey]int64 // the change of each sum relative to db
 }
 
 func newWorking(d *db) *working {
 	return &working{db: d, edits: make([]*tree.Edit, len(d.trees)), held: make([]int, len(d.trees)), rows: map[rowKey]any{}}
 }
 
-// commit ends the batch and returns the state with it.
+// commit ends the batch and returns the resulting state.
 func (w *working) commit() *db {
 	d := &db{slices.Clone(w.db.trees), w.commitSizes(), w.db.cache}
 	for slot, e := range w.edits {
@@ -70,15 +70,15 @@ func (w *working) commit() *db {
 	return d
 }
 
-// get returns a row as the batch has it.
+// get returns a row, including the batch's writes.
 func (w *working) get(k rowKey) any {
 	if row, ok := w.rows[k]; ok {
 		return row
 	}
-	return w.db.get(k.t, k.id) // what the batch wrote is in rows
+	return w.db.get(k.t, k.id) // not in rows, so the batch has not written it
 }
 
-// tree returns a tree as the batch has it now.
+// tree returns a tree with the batch's writes so far.
 func (w *working) tree(slot int) tree.Tree {
 	if e := w.edits[slot]; e != nil {
 		return e.Peek()
@@ -86,7 +86,7 @@ func (w *working) tree(slot int) tree.Tree {
 	return w.db.trees[slot]
 }
 
-// edit returns a tree to write to. Whoever holds the tree goes on with what it was.
+// edit returns a tree for writing. Iterations in progress continue to see the tree as it was.
 func (w *working) edit(slot int) *tree.Edit {
 	if w.edits[slot] == nil {
 		w.edits[slot] = w.db.trees[slot].Edit(&w.Scratch)
@@ -97,13 +97,12 @@ func (w *working) edit(slot int) *tree.Edit {
 	return w.edits[slot]
 }
 
-// owner returns the key of the row that has a unique key, "" if none has.
+// owner returns the primary key of the row that has a unique key, or "" if no row has it.
 func (w *working) owner(x *index, key string) string {
 	return firstAfter(w.tree(x.slot), entryKey(key, ""))
 }
 
-// set replaces what is under a key, before, by after with its encoding; either row may be
-// nil.
+// set replaces the row before with the row after, whose encoding is encoded. Either row may be nil.
 func (w *working) set(k rowKey, before, after any, encoded []byte) {
 	w.countWrite(k, before, after, encoded)
 	w.rows[k] = after
@@ -115,7 +114,7 @@ func (w *working) set(k rowKey, before, after any, encoded []byte) {
 		w.edit(k.t.slot).Delete(k.id)
 	}
 	for i := range k.t.indexes {
-		x := &k.t.indexes[i]
+		x := k.t.indexes[i]
 		var had, has []string
 		if before != nil {
 			had = x.keys(before)
@@ -139,14 +138,14 @@ func (w *working) set(k rowKey, before, after any, encoded []byte) {
 	}
 }
 
-// undo takes back the changes of a failed update.
+// undo reverts the changes of a failed update.
 func (w *working) undo(changes []change) {
 	for _, c := range changes {
 		encoded := c.was
 		if c.before != nil && encoded == nil {
 			var err error
 			if encoded, err = c.t.encodeRow(nil, c.before); err != nil {
-				panic(err) // it was decoded, so it has an encoding
+				panic(err) // the row was decoded, so it can be encoded
 			}
 		}
 		w.set(c.rowKey, c.after, c.before, encoded)

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -107,7 +108,7 @@ func Refusal(r store.Reader, account string) error {
 // edit returns a copy of an account's row, unless the account's state cannot be changed. verb is for the message.
 func edit(tx *store.Tx, account, verb string) (*model.Account, error) {
 	switch a := store.Accounts.Get(tx, account); {
-	case !tx.Knows(12):
+	case !tx.Knows(schema.AccountRemoval):
 		return nil, store.ErrUpgrading
 	case a == nil:
 		return nil, apierr.New("InvalidParameterValue", "account %s does not exist", apierr.Clip(account))

@@ -174,7 +174,7 @@ func (c *cloud) settle() {
 }
 
 func reportGuests(tx *store.Tx, host string) (err error) {
-	for b := range store.Boots.By(tx, "host", host) {
+	for b := range store.BootsByHost.All(tx, host) {
 		i, r := store.Instances.Get(tx, b.Instance), lifecycle.BootReport{Instance: b.Instance, Epoch: b.Epoch, Phase: model.PhaseRunning}
 		if lifecycle.WantOf(tx, i, b) != lifecycle.Run {
 			r.Phase, r.Cause = model.PhaseReleased, model.EndAsked
@@ -183,8 +183,8 @@ func reportGuests(tx *store.Tx, host string) (err error) {
 			err = errors.Join(err, lifecycle.ReportBoot(tx, host, r))
 		}
 	}
-	for _, table := range lifecycle.BoxTables {
-		for n := range table.By(tx, "host", host) {
+	for _, byHost := range lifecycle.NodesByHost {
+		for n := range byHost.All(tx, host) {
 			err = errors.Join(err, lifecycle.ReportNAT(tx, host, n.ID, n.State == model.NATDeleting))
 		}
 	}
@@ -192,14 +192,14 @@ func reportGuests(tx *store.Tx, host string) (err error) {
 }
 
 func reportDisks(tx *store.Tx, host string) (err error) {
-	for v := range store.Volumes.By(tx, "host", host) {
+	for v := range store.VolumesByHost.All(tx, host) {
 		r := lifecycle.VolumeReport{ID: v.ID, State: lifecycle.VolumeCreated}
 		if v.State == model.VolumeDeleting {
 			r.State = lifecycle.VolumeDeleted
 		}
 		err = errors.Join(err, lifecycle.ReportVolume(tx, host, r))
 	}
-	for s := range store.Snapshots.By(tx, "busy", host) {
+	for s := range store.SnapshotsByBusy.All(tx, host) {
 		r := lifecycle.SnapshotReport{ID: s.ID, State: model.SnapshotCompleted}
 		if s.State == model.SnapshotDeleted && !lifecycle.Followed(tx, s) {
 			r.State = model.SnapshotDeleted

@@ -9,6 +9,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
@@ -18,8 +19,12 @@ import (
 func (c *cloud) filled(n int) tenant {
 	a := c.newTenant(n)
 	c.run(a, "fill.txt")
+	for _, line := range resources.Section("create") {
+		request, _, _ := strings.Cut(line, " -> ")
+		c.do(a, "ec2:"+request)
+	}
 	c.update(func(tx *store.Tx) error {
-		inv := store.Invocations.First(tx, "owner", store.Key(a.id, servicetest.Region))
+		inv := store.InvocationsByOwner.First(tx, store.Key(a.id, servicetest.Region))
 		return errors.Join(ledger.Close(tx, a.id, tx.Now()),
 			store.StepOutputs.Put(tx, &model.StepOutput{ID: store.Key(inv.ID, "greet"), Account: a.id, Blocks: 1}))
 	})
@@ -91,7 +96,7 @@ func (c *cloud) connect(a, b tenant) {
 			"SubnetId":["$subnet"],"PrivateDnsEnabled":false}`)
 	}
 	c.update(func(tx *store.Tx) (err error) { // the receipt of b's association is b's own history, which outlives any zone
-		for change := range store.ZoneChanges.Prefix(tx, "age", b.id) {
+		for change := range store.ZoneChangesByAge.Prefix(tx, b.id) {
 			if strings.HasSuffix(a.Vars["privateZone"], change.Zone) {
 				err = errors.Join(err, store.ZoneChanges.Delete(tx, change.ID))
 			}

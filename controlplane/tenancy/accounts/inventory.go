@@ -71,7 +71,7 @@ type counter interface {
 func usageDays(r store.Reader, account string) Count {
 	days := map[int64]bool{}
 	for _, t := range []*store.Table[*model.UsageDay]{store.UsageDays, store.OpenUsage} {
-		for d := range t.Prefix(r, "id", account) {
+		for d := range t.Prefix(r, account) {
 			days[d.Day.Unix()] = true
 		}
 	}
@@ -102,37 +102,37 @@ func (l *losses) add(resource string, public bool, principals []string, effect s
 }
 
 func (l *losses) addDisks() {
-	for i := range store.Images.By(l.r, "account", l.account) {
+	for i := range store.ImagesByAccount.All(l.r, l.account) {
 		if i.State != lifecycle.ImageDeregistered {
 			l.add(i.ID, i.Public, i.LaunchUsers, "The image can no longer be launched. Existing instances keep working.")
 		}
 	}
-	for s := range store.Snapshots.By(l.r, "account", l.account) {
+	for s := range store.SnapshotsByAccount.All(l.r, l.account) {
 		effect := "The snapshot can no longer be used. Existing volumes and copies keep working."
 		if s.KMSKey != "" {
 			effect = "The encrypted snapshot can no longer be read, even by volumes that are still loading from it."
 		}
-		loading := collect(store.Volumes.By(l.r, "loading", s.ID), func(v *model.Volume) string { return v.Account })
+		loading := collect(store.VolumesByLoading.All(l.r, s.ID), func(v *model.Volume) string { return v.Account })
 		l.add(s.ID, s.Public, append(loading, s.Users...), effect)
 	}
 }
 
 func (l *losses) addNetworks() {
-	for p := range store.Peerings.By(l.r, "account", l.account) {
+	for p := range store.PeeringsByAccount.All(l.r, l.account) {
 		if p.State == model.PeeringActive || p.State == model.PeeringPending {
 			l.add(p.ID, false, []string{p.Requester.Account, p.Accepter.Account},
 				"The peering connection is deleted, and routes to it become blackholes.")
 		}
 	}
-	for g := range store.SecurityGroups.By(l.r, "account", l.account) {
-		users := collect(store.SecurityRules.By(l.r, "source", g.ID), func(r *model.SecurityRule) string { return r.Account })
+	for g := range store.SecurityGroupsByAccount.All(l.r, l.account) {
+		users := collect(store.SecurityRulesBySource.All(l.r, g.ID), func(r *model.SecurityRule) string { return r.Account })
 		l.add(g.ID, false, users, "Rules that refer to the security group are deleted.")
 	}
-	for s := range store.VPCEndpointServices.By(l.r, "account", l.account) {
-		users := collect(store.VPCEndpoints.By(l.r, "service", s.ID), func(e *model.VPCEndpoint) string { return e.Account })
+	for s := range store.VPCEndpointServicesByAccount.All(l.r, l.account) {
+		users := collect(store.VPCEndpointsByService.All(l.r, s.ID), func(e *model.VPCEndpoint) string { return e.Account })
 		l.add(s.ID, false, users, "Endpoints for the endpoint service are deleted.")
 	}
-	for z := range store.HostedZones.By(l.r, "account", l.account) {
+	for z := range store.HostedZonesByAccount.All(l.r, l.account) {
 		var users []string
 		for _, associated := range z.VPCs {
 			if vpc := store.VPCs.Get(l.r, associated.ID); vpc != nil {
@@ -150,14 +150,14 @@ func principalsIn(policy string) []string { return principalID.FindAllString(pol
 
 // addPolicies lists the resources whose policies or grants name other accounts.
 func (l *losses) addPolicies() {
-	for k := range store.KMSKeys.Prefix(l.r, "owner", l.account) {
-		grantees := collect(store.KMSGrants.By(l.r, "key", k.ID), func(g *model.KMSGrant) string { return g.Grantee })
+	for k := range store.KMSKeysByOwner.Prefix(l.r, l.account) {
+		grantees := collect(store.KMSGrantsByKey.All(l.r, k.ID), func(g *model.KMSGrant) string { return g.Grantee })
 		l.add("key/"+k.ID, false, append(grantees, principalsIn(k.Policy)...), "Data that is encrypted with the KMS key becomes unreadable.")
 	}
-	for b := range store.Buckets.By(l.r, "account", l.account) {
+	for b := range store.BucketsByAccount.All(l.r, l.account) {
 		l.add("s3://"+b.Name, b.Public, principalsIn(b.Policy), "The bucket is deleted, including objects that other accounts wrote.")
 	}
-	for s := range store.Secrets.Prefix(l.r, "name", l.account) {
+	for s := range store.SecretsByName.Prefix(l.r, l.account) {
 		l.add("secret:"+s.Name, false, principalsIn(s.Policy), "The secret can no longer be read.")
 	}
 	for role := range identities(model.IAMRole, "").find(l.r, l.account) {

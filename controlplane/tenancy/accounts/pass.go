@@ -69,22 +69,33 @@ type kind[R any] struct {
 // indexed is the kind of a table with an index whose key is the account.
 //
 //go:noinline
-func indexed[R any](t *store.Table[R], label string) *kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.By(r, "account", account) })
-}
+func indexed[R any](x *store.Index[R], label string) *kind[R] { return found(x.Table(), label, x.All) }
 
 // prefixed is the kind of a table whose keys in an index begin with the account's ID, which has a fixed length.
 //
 //go:noinline
-func prefixed[R any](t *store.Table[R], index, label string) *kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.Prefix(r, index, account) })
+func prefixed[R any](x *store.Index[R], label string) *kind[R] {
+	return found(x.Table(), label, x.Prefix)
+}
+
+// keyed is the kind of a table whose own keys begin with the account's ID.
+//
+//go:noinline
+func keyed[R any](t *store.Table[R], label string) *kind[R] { return found(t, label, t.Prefix) }
+
+// standalone returns the kinds of the tables that need no particular place in the order of a removal.
+func standalone() (out []step) {
+	for label, byAccount := range store.StandaloneTables {
+		out = append(out, indexed(byAccount, label))
+	}
+	return out
 }
 
 // inIAM is the kind of a table whose keys are ARNs of IAM.
 //
 //go:noinline
 func inIAM[R any](t *store.Table[R], label string) *kind[R] {
-	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.Prefix(r, "id", arn.IAM(account, "")) })
+	return found(t, label, func(r store.Reader, account string) iter.Seq[R] { return t.Prefix(r, arn.IAM(account, "")) })
 }
 
 // scanned is the kind of a small table that has no index by account.
@@ -143,18 +154,25 @@ func (k *kind[R]) after(children ...child) *kind[R] {
 // childrenIn deletes the rows that have their parent's key in an index, and first their own children.
 //
 //go:noinline
-func childrenIn[R any](t *store.Table[R], index string, theirs ...child) child {
-	remove := (&kind[R]{table: t}).after(theirs...).remove
+func childrenIn[R any](x *store.Index[R], theirs ...child) child {
+	remove := (&kind[R]{table: x.Table()}).after(theirs...).remove
 	return func(p *pass, parent string) error {
-		return each(t.By(p, index, parent), func(row R) error { return remove(p, row) })
+		return each(x.All(p, parent), func(row R) error { return remove(p, row) })
 	}
 }
 
 // childrenUnder deletes the rows whose key in an index is store.Key(parent, ...).
 //
 //go:noinline
-func childrenUnder[R any](t *store.Table[R], index string) child {
-	return func(p *pass, parent string) error { return dropAll(p, t, t.Prefix(p, index, store.Key(parent, ""))) }
+func childrenUnder[R any](x *store.Index[R]) child {
+	return func(p *pass, parent string) error { return dropAll(p, x.Table(), x.Prefix(p, store.Key(parent, ""))) }
+}
+
+// childrenKeyed deletes the rows whose own key is store.Key(parent, ...).
+//
+//go:noinline
+func childrenKeyed[R any](t *store.Table[R]) child {
+	return func(p *pass, parent string) error { return dropAll(p, t, t.Prefix(p, store.Key(parent, ""))) }
 }
 
 // sameKeyIn deletes the row that has its parent's key.

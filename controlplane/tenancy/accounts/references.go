@@ -40,8 +40,8 @@ func (p *pass) names(principal string) bool { return accountOf(p, principal) == 
 // leaveZones disassociates a VPC from other accounts' private zones.
 func leaveZones(p *pass, vpc string) error {
 	same := func(v model.ZoneVPC) bool { return v.ID == vpc }
-	for _, index := range []string{"vpc", "authorized"} {
-		err := rewriteAll(p, store.HostedZones, store.HostedZones.By(p, index, vpc), func(z *model.HostedZone) {
+	for _, index := range []*store.Index[*model.HostedZone]{store.HostedZonesByVPC, store.HostedZonesByAuthorized} {
+		err := rewriteAll(p, store.HostedZones, index.All(p, vpc), func(z *model.HostedZone) {
 			z.VPCs, z.Authorized, z.Serial = without(z.VPCs, same), without(z.Authorized, same), z.Serial+1
 		})
 		if err != nil {
@@ -57,7 +57,7 @@ func revokeShares(p *pass) error {
 	if err := rewriteAll(p, store.Images, images, func(i *model.Image) { i.LaunchUsers = without(i.LaunchUsers, p.names) }); err != nil {
 		return err
 	}
-	snapshots := store.Snapshots.By(p, "shared", p.account.ID)
+	snapshots := store.SnapshotsByShared.All(p, p.account.ID)
 	if err := rewriteAll(p, store.Snapshots, snapshots, func(s *model.Snapshot) { s.Users = without(s.Users, p.names) }); err != nil {
 		return err
 	}

@@ -178,7 +178,7 @@ func TestResetLeavesANewAccount(t *testing.T) {
 	if got := strings.Join(slices.Sorted(maps.Keys(extra)), " "); got != kept || extra["budgets"] != 1 {
 		t.Errorf("the account differs from a new one by %v, want the tables %s", extra, kept)
 	}
-	if plan := store.Commitments.First(c.db.Stale(), "account", a.id); plan.End.After(time.Now()) {
+	if plan := store.CommitmentsByAccount.First(c.db.Stale(), a.id); plan.End.After(time.Now()) {
 		t.Errorf("the account still pays for %+v", plan)
 	}
 	a.Do(`iam:GetUser {"UserName":"admin"}`).Want("User.PermissionsBoundary", "")
@@ -193,7 +193,7 @@ func TestOtherAccountsKeepWhatTheyCreated(t *testing.T) {
 	instance := other.Do(`RunInstances {"ImageId":"${peer.image}","InstanceType":"t3.nano","MinCount":1,"MaxCount":1}`).
 		Get("Instances.0.InstanceId")
 	other.Do(`CreateVolume {"SnapshotId":"${peer.snapshot}","AvailabilityZone":"$zone"}`)
-	table := store.RouteTables.First(c.db.Stale(), "vpc", other.Vars["vpc"]).ID
+	table := store.RouteTablesByVPC.First(c.db.Stale(), other.Vars["vpc"]).ID
 	other.Do(`CreateRoute {"RouteTableId":%q,"DestinationCidrBlock":"10.4.0.0/16","VpcPeeringConnectionId":%q}`, table, a.Vars["peering"])
 	c.settle()
 
@@ -236,7 +236,7 @@ func TestDeletionWaitsForHost(t *testing.T) {
 	a.Do(`s3:CreateBucket {"Bucket":"data"}`)
 	instance := a.Do(`RunInstances {$one}`).Get("Instances.0.InstanceId")
 	c.settle()
-	host := *store.Hosts.Get(c.db.Stale(), store.Boots.First(c.db.Stale(), "instance", instance).Host)
+	host := *store.Hosts.Get(c.db.Stale(), store.BootsByInstance.First(c.db.Stale(), instance).Host)
 	host.Up = false
 	stray := &model.Stray{ID: "host-30/i-1", Host: "host-30", Owned: model.Owned{Account: a.id}}
 	c.update(func(tx *store.Tx) error {
@@ -283,7 +283,7 @@ func TestDeletionRevokesHardware(t *testing.T) {
 	c.begin(a, accounts.BeginDelete)
 	c.finish(c.db, a, 0)
 	c.checkNoMention(a.id)
-	if gpu := store.Devices.First(c.db.Stale(), "class", "gpu"); gpu.Pool().Account == "" {
+	if gpu := store.DevicesByClass.First(c.db.Stale(), "gpu"); gpu.Pool().Account == "" {
 		t.Error("any account can have the device before it was wiped")
 	}
 	if lan := store.LANs.Get(c.db.Stale(), "op-1"); len(lan.Accounts) != 1 {

@@ -68,7 +68,7 @@ func (r *Remover) Step(ctx context.Context, db store.DB, account string, now tim
 	if !a.Removing() {
 		return 0, err
 	}
-	if b := store.Buckets.First(v, "account", account); b != nil && err == nil && !busy {
+	if b := store.BucketsByAccount.First(v, account); b != nil && err == nil && !busy {
 		busy, err = true, r.removeBucket(ctx, db, b)
 	}
 	if problem := problemOf(err); problem != a.Removal.Problem {
@@ -118,7 +118,7 @@ func (r *Remover) removeRows(tx *store.Tx, a *model.Account) (full bool, err err
 // finish ends a removal, in the transaction that found nothing else left. Until now, DefaultNetworks has kept the leader
 // from creating new default VPCs, and ClassMembers has kept the account's class from being removed.
 func (r *Remover) finish(tx *store.Tx, a *model.Account) error {
-	if err := deleteNow(tx, store.DefaultNetworks, store.DefaultNetworks.Prefix(tx, "id", a.ID)); err != nil {
+	if err := deleteNow(tx, store.DefaultNetworks, store.DefaultNetworks.Prefix(tx, a.ID)); err != nil {
 		return err
 	}
 	if !a.Removal.Reset {

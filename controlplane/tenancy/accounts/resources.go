@@ -22,7 +22,7 @@ func endInstance(p *pass, i *model.Instance) error {
 		p.await(host, waitInstance)
 		return nil
 	}
-	if err := dropAll(p, store.RebalanceMoves, store.RebalanceMoves.By(p, "instance", i.ID)); err != nil {
+	if err := dropAll(p, store.RebalanceMoves, store.RebalanceMovesByInstance.All(p, i.ID)); err != nil {
 		return err
 	}
 	return p.change(func() error { return lifecycle.ForgetInstance(p.Tx, i.ID) })
@@ -43,22 +43,22 @@ func endVolume(p *pass, v *model.Volume) error {
 	return nil
 }
 
-func boxOwner(n *model.NATGateway) string { return n.Account }
+func nodeOwner(n *model.NetworkNode) string { return n.Account }
 
-func boxEnded(n *model.NATGateway) bool { return n.State == model.NATDeleted }
+func nodeEnded(n *model.NetworkNode) bool { return n.State == model.NATDeleted }
 
-// endBox removes a row of lifecycle.BoxTables.
-func endBox(p *pass, n *model.NATGateway) error {
-	table := lifecycle.Boxes(n.ID)
-	if n.State != model.NATDeleting && !boxEnded(n) {
+// endNode removes a network node.
+func endNode(p *pass, n *model.NetworkNode) error {
+	table := lifecycle.NodeTable(n.ID)
+	if n.State != model.NATDeleting && !nodeEnded(n) {
 		if err := p.change(func() error { return lifecycle.EndNAT(p.Tx, n.ID) }); err != nil {
 			return err
 		}
 	}
-	if n = table.Get(p, n.ID); boxEnded(n) {
+	if n = table.Get(p, n.ID); nodeEnded(n) {
 		return drop(p, table, n)
 	}
-	p.await(n.Host, waitBox)
+	p.await(n.Host, waitNode)
 	return nil
 }
 
@@ -69,16 +69,16 @@ func endEndpoint(p *pass, e *model.VPCEndpoint) error {
 			return err
 		}
 	}
-	for n := range store.EndpointNodes.By(p, "endpoint", e.ID) {
-		p.await(n.Host, waitBox)
+	for n := range store.EndpointNodesByEndpoint.All(p, e.ID) {
+		p.await(n.Host, waitNode)
 	}
 	return nil
 }
 
 // endEndpointService also deletes other accounts' endpoints for the service, which could never connect again.
 func endEndpointService(p *pass, s *model.VPCEndpointService) error {
-	err := each(store.VPCEndpoints.By(p, "service", s.ID), func(e *model.VPCEndpoint) error { return endEndpoint(p, e) })
-	if err != nil || store.VPCEndpoints.Has(p, "service", s.ID) {
+	err := each(store.VPCEndpointsByService.All(p, s.ID), func(e *model.VPCEndpoint) error { return endEndpoint(p, e) })
+	if err != nil || store.VPCEndpointsByService.Has(p, s.ID) {
 		return err
 	}
 	return drop(p, store.VPCEndpointServices, s)
@@ -119,12 +119,12 @@ func endCommitment(p *pass, c *model.Commitment) error {
 // endImage deletes an image. If other accounts' instances were launched from it, the row stays without an owner or a
 // name, because those instances still read their boot settings from it.
 func endImage(p *pass, i *model.Image) error {
-	if err := dropAll(p, store.ImageAliases, store.ImageAliases.Prefix(p, "id", store.Key(i.ID, ""))); err != nil {
+	if err := dropAll(p, store.ImageAliases, store.ImageAliases.Prefix(p, store.Key(i.ID, ""))); err != nil {
 		return err
 	}
 	return p.change(func() error {
 		err := lifecycle.DeregisterImage(p.Tx, i)
-		if err != nil || !store.Instances.Has(p, "image", i.ID) {
+		if err != nil || !store.InstancesByImage.Has(p, i.ID) {
 			return errors.Join(err, store.Images.Delete(p.Tx, i.ID))
 		}
 		return store.Images.Put(p.Tx, &model.Image{
@@ -184,17 +184,17 @@ func awaitSnapshots(p *pass) error {
 // endSecret deletes a secret and its versions together, because other accounts may be reading it. A quota limits the versions.
 func endSecret(p *pass, s *model.Secret) error {
 	return p.change(func() error {
-		return errors.Join(deleteNow(p.Tx, store.SecretVersions, store.SecretVersions.By(p, "secret", s.ID)), store.Secrets.Delete(p.Tx, s.ID))
+		return errors.Join(deleteNow(p.Tx, store.SecretVersions, store.SecretVersionsBySecret.All(p, s.ID)), store.Secrets.Delete(p.Tx, s.ID))
 	})
 }
 
 // endZone deletes a zone's SOA and NS records together with the zone, because the name servers rely on them.
 func endZone(p *pass, z *model.HostedZone) error {
 	optional := func(s *model.RecordSet) bool { return s.Name != z.Name || s.Type != "SOA" && s.Type != "NS" }
-	if err := dropAll(p, store.RecordSets, where(store.RecordSets.By(p, "zone", z.ID), optional)); err != nil {
+	if err := dropAll(p, store.RecordSets, where(store.RecordSetsByZone.All(p, z.ID), optional)); err != nil {
 		return err
 	}
 	return p.change(func() error {
-		return errors.Join(deleteNow(p.Tx, store.RecordSets, store.RecordSets.By(p, "zone", z.ID)), store.HostedZones.Delete(p.Tx, z.ID))
+		return errors.Join(deleteNow(p.Tx, store.RecordSets, store.RecordSetsByZone.All(p, z.ID)), store.HostedZones.Delete(p.Tx, z.ID))
 	})
 }

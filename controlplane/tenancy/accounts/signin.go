@@ -17,7 +17,7 @@ const rootUser = "root"
 // identities is the kind of an account's users, groups or roles.
 func identities(sort, label string) *kind[*model.Identity] {
 	return found(store.Identities, label, func(r store.Reader, account string) iter.Seq[*model.Identity] {
-		return store.Identities.Prefix(r, "name", store.IAMName(account, sort, ""))
+		return store.IdentitiesByName.Prefix(r, store.IAMName(account, sort, ""))
 	})
 }
 
@@ -27,7 +27,7 @@ func keptUser(_ store.Reader, a *model.Account, user *model.Identity) bool {
 }
 
 func keptKey(r store.Reader, a *model.Account, k *model.AccessKey) bool {
-	return k.User == rootUser || keptUser(r, a, store.Identities.First(r, "name", store.IAMName(a.ID, model.IAMUser, k.User)))
+	return k.User == rootUser || keptUser(r, a, store.IdentitiesByName.First(r, store.IAMName(a.ID, model.IAMUser, k.User)))
 }
 
 func keptLogin(r store.Reader, a *model.Account, l *model.Login) bool {

@@ -9,163 +9,163 @@ import (
 )
 
 // steps is the order of a removal. A row goes before the rows that it refers to, because other loops read the state
-// between two batches. TestDeletionCoversEveryTable fails for a table that is missing here.
-var steps = slices.Concat(automation, onHosts, storage, services, network, access, records)
+// between two batches. TestDeletionCoversEveryTable fails for a table that is
+// missing here and is not Standalone.
+var steps = slices.Concat(automation, onHosts, storage, services, network, standalone(), access, records)
 
 // automation could launch, replace or retain the resources of later steps, or report their end.
 var automation = []step{
 	scanned(store.Events, func(e *model.Event) string { return e.Account }),
-	indexed(store.Deliveries, ""),
-	prefixed(store.EventRules, "id", "EventBridge rules"),
-	indexed(store.Jobs, ""),
-	indexed(store.Faults, ""),
-	indexed(store.Experiments, ""),
-	indexed(store.ExperimentTemplates, "Experiment templates"),
-	prefixed(store.Alarms, "owner", "Alarms"),
-	prefixed(store.ScalingInstances, "owner", ""),
-	prefixed(store.ScalingGroups, "name", "Auto Scaling groups"),
-	indexed(store.Fleets, "EC2 Fleets"),
-	indexed(store.SpotFleets, "Spot Fleets"),
-	indexed(store.SpotRequests, "Spot requests"),
-	indexed(store.FastLaunches, ""),
-	prefixed(store.LifecyclePolicies, "owner", "Snapshot lifecycle policies"),
-	prefixed(store.RetentionRules, "owner", "Recycle Bin rules"),
-	prefixed(store.SSMAssociations, "owner", "State Manager associations").after(childrenIn(store.AssociationResults, "association")),
-	prefixed(store.Trails, "id", "Trails"),
-	indexed(store.FlowLogs, "Flow logs"),
-	indexed(store.MirrorSessions, "Traffic mirror sessions"),
-	indexed(store.ImageTasks, ""),
-	indexed(store.Commitments, "Reserved Instances and Savings Plans").resetKeeps(commitmentEnded).removedBy(endCommitment),
+	indexed(store.DeliveriesByAccount, ""),
+	keyed(store.EventRules, "EventBridge rules"),
+	indexed(store.JobsByAccount, ""),
+	indexed(store.FaultsByAccount, ""),
+	indexed(store.ExperimentsByAccount, ""),
+	indexed(store.ExperimentTemplatesByAccount, "Experiment templates"),
+	prefixed(store.AlarmsByOwner, "Alarms"),
+	prefixed(store.ScalingInstancesByOwner, ""),
+	prefixed(store.ScalingGroupsByName, "Auto Scaling groups"),
+	indexed(store.FleetsByAccount, "EC2 Fleets"),
+	indexed(store.SpotFleetsByAccount, "Spot Fleets"),
+	indexed(store.SpotRequestsByAccount, "Spot requests"),
+	indexed(store.FastLaunchesByAccount, ""),
+	prefixed(store.LifecyclePoliciesByOwner, "Snapshot lifecycle policies"),
+	prefixed(store.RetentionRulesByOwner, "Recycle Bin rules"),
+	prefixed(store.SSMAssociationsByOwner, "State Manager associations").after(childrenIn(store.AssociationResultsByAssociation)),
+	keyed(store.Trails, "Trails"),
+	indexed(store.FlowLogsByAccount, "Flow logs"),
+	indexed(store.MirrorSessionsByAccount, "Traffic mirror sessions"),
+	indexed(store.ImageTasksByAccount, ""),
+	indexed(store.CommitmentsByAccount, "Reserved Instances and Savings Plans").resetKeeps(commitmentEnded).removedBy(endCommitment),
 }
 
 // onHosts keep their rows until their hosts confirm that nothing of them is left.
 var onHosts = []step{
-	indexed(store.Peerings, "VPC peering connections"),
-	indexed(store.Instances, "Instances").removedBy(endInstance).
+	indexed(store.PeeringsByAccount, "VPC peering connections"),
+	indexed(store.InstancesByAccount, "Instances").removedBy(endInstance).
 		unlistedIf(func(i *model.Instance) bool { return !i.Terminated.IsZero() }),
-	indexed(store.Volumes, "Volumes").removedBy(endVolume),
-	indexed(store.VPCEndpoints, "VPC endpoints").removedBy(endEndpoint),
-	indexed(store.VPCEndpointServices, "VPC endpoint services").removedBy(endEndpointService),
-	indexed(store.NATGateways, "NAT gateways").removedBy(endBox).unlistedIf(boxEnded),
-	indexed(store.ConnectEndpoints, "Instance Connect endpoints").removedBy(endBox).unlistedIf(boxEnded),
-	scanned(store.BalancerNodes, boxOwner).removedBy(endBox),
-	scanned(store.ClientVPNNodes, boxOwner).removedBy(endBox),
+	indexed(store.VolumesByAccount, "Volumes").removedBy(endVolume),
+	indexed(store.VPCEndpointsByAccount, "VPC endpoints").removedBy(endEndpoint),
+	indexed(store.VPCEndpointServicesByAccount, "VPC endpoint services").removedBy(endEndpointService),
+	indexed(store.NATGatewaysByAccount, "NAT gateways").removedBy(endNode).unlistedIf(nodeEnded),
+	indexed(store.ConnectEndpointsByAccount, "Instance Connect endpoints").removedBy(endNode).unlistedIf(nodeEnded),
+	scanned(store.BalancerNodes, nodeOwner).removedBy(endNode),
+	scanned(store.ClientVPNNodes, nodeOwner).removedBy(endNode),
 	scanned(store.Strays, func(s *model.Stray) string { return s.Account }).removedBy(awaitStray),
 	stepFunc(barrier),
-	indexed(store.CapacityReservations, "Capacity reservations").removedBy(endReservation).
+	indexed(store.CapacityReservationsByAccount, "Capacity reservations").removedBy(endReservation).
 		unlistedIf(func(r *model.CapacityReservation) bool { return !r.Ended.IsZero() }),
-	indexed(store.DedicatedHosts, "Dedicated Hosts").removedBy(releaseHost).
+	indexed(store.DedicatedHostsByAccount, "Dedicated Hosts").removedBy(releaseHost).
 		unlistedIf(func(d *model.DedicatedHost) bool { return !d.Released.IsZero() }),
-	indexed(store.PlacementGroups, "Placement groups"),
+	indexed(store.PlacementGroupsByAccount, "Placement groups"),
 }
 
 // storage goes before the KMS keys, which hosts need to remove encrypted snapshots.
 var storage = []step{
-	indexed(store.Images, "Images").removedBy(endImage).
+	indexed(store.ImagesByAccount, "Images").removedBy(endImage).
 		unlistedIf(func(i *model.Image) bool { return i.State == lifecycle.ImageDeregistered && !i.Bin.Holds() }),
-	indexed(store.Snapshots, "Snapshots").removedBy(endSnapshot).unlistedIf(inBackup),
+	indexed(store.SnapshotsByAccount, "Snapshots").removedBy(endSnapshot).unlistedIf(inBackup),
 	stepFunc(awaitSnapshots),
-	indexed(store.Buckets, "S3 buckets, with all objects").removedBy(awaitBucket),
+	indexed(store.BucketsByAccount, "S3 buckets, with all objects").removedBy(awaitBucket),
 	stepFunc(barrier),
-	indexed(store.BucketSizes, ""),
+	indexed(store.BucketSizesByAccount, ""),
 }
 
 // services exist only as rows, or lose their data when the rows are gone.
 var services = []step{
 	scanned(store.ConnectKeys, func(k *model.ConnectKey) string { return accountInARN(k.By) }),
-	indexed(store.KeyPairs, "Key pairs"),
-	indexed(store.LaunchTemplates, "Launch templates").after(childrenIn(store.LaunchTemplateVersions, "template")),
-	prefixed(store.LaunchConfigurations, "name", "Launch configurations"),
-	prefixed(store.ScalingActivities, "owner", ""),
+	indexed(store.KeyPairsByAccount, "Key pairs"),
+	indexed(store.LaunchTemplatesByAccount, "Launch templates").after(childrenIn(store.LaunchTemplateVersionsByTemplate)),
+	prefixed(store.LaunchConfigurationsByName, "Launch configurations"),
+	prefixed(store.ScalingActivitiesByOwner, ""),
 
-	prefixed(store.SSMSessions, "newest", ""),
-	prefixed(store.Commands, "newest", "").after(childrenUnder(store.StepOutputs, "id"), childrenIn(store.Invocations, "command")),
-	prefixed(store.ManagedNodes, "owner", "").after(sameKeyIn(store.Inventories), sameKeyIn(store.PatchStates)),
-	prefixed(store.SSMDocuments, "id", "SSM documents"),
-	prefixed(store.SSMDocumentVersions, "id", ""),
-	prefixed(store.Parameters, "id", "SSM parameters"),
-	prefixed(store.ParameterVersions, "id", ""),
-	prefixed(store.Secrets, "name", "Secrets").removedBy(endSecret),
+	prefixed(store.SSMSessionsByNewest, ""),
+	prefixed(store.CommandsByNewest, "").after(childrenKeyed(store.StepOutputs), childrenIn(store.InvocationsByCommand)),
+	prefixed(store.ManagedNodesByOwner, "").after(sameKeyIn(store.Inventories), sameKeyIn(store.PatchStates)),
+	keyed(store.SSMDocuments, "SSM documents"),
+	keyed(store.SSMDocumentVersions, ""),
+	keyed(store.Parameters, "SSM parameters"),
+	keyed(store.ParameterVersions, ""),
+	prefixed(store.SecretsByName, "Secrets").removedBy(endSecret),
 
-	prefixed(store.AlarmHistory, "id", ""),
-	indexed(store.Dashboards, "Dashboards"),
-	prefixed(store.LogGroups, "name", "Log groups, with all events").after(childrenUnder(store.LogStreams, "name")),
-	prefixed(store.QueryDefinitions, "owner", "Saved log queries"),
-	indexed(store.Budgets, "Budgets").resetKeeps(func(_ store.Reader, _ *model.Account, b *model.Budget) bool { return b.Operator }),
-	prefixed(store.Subscriptions, "owner", ""),
-	prefixed(store.Topics, "owner", "SNS topics"),
+	keyed(store.AlarmHistory, ""),
+	indexed(store.DashboardsByAccount, "Dashboards"),
+	prefixed(store.LogGroupsByName, "Log groups, with all events").after(childrenUnder(store.LogStreamsByName)),
+	prefixed(store.QueryDefinitionsByOwner, "Saved log queries"),
+	indexed(store.BudgetsByAccount, "Budgets").resetKeeps(func(_ store.Reader, _ *model.Account, b *model.Budget) bool { return b.Operator }),
+	prefixed(store.SubscriptionsByOwner, ""),
+	prefixed(store.TopicsByOwner, "SNS topics"),
 
-	indexed(store.HostedZones, "Hosted zones").removedBy(endZone),
-	prefixed(store.ZoneChanges, "age", ""),
-	indexed(store.DelegationSets, "Delegation sets"),
-	indexed(store.DNSHealthChecks, "Route 53 health checks").after(childrenIn(store.DNSHealthChecks, "child", sameKeyIn(store.DNSHealth)),
+	indexed(store.HostedZonesByAccount, "Hosted zones").removedBy(endZone),
+	prefixed(store.ZoneChangesByAge, ""),
+	indexed(store.DelegationSetsByAccount, "Delegation sets"),
+	indexed(store.DNSHealthChecksByAccount, "Route 53 health checks").after(childrenIn(store.DNSHealthChecksByChild, sameKeyIn(store.DNSHealth)),
 		sameKeyIn(store.DNSHealth)),
 
-	indexed(store.MirrorTargets, "Traffic mirror targets"),
-	indexed(store.MirrorFilters, "Traffic mirror filters").after(childrenIn(store.MirrorRules, "filter")),
-	indexed(store.LoadBalancers, "Load balancers").
-		after(childrenIn(store.Listeners, "balancer", childrenIn(store.ListenerRules, "listener"))),
-	indexed(store.TargetGroups, "Target groups").after(childrenIn(store.Targets, "group")),
-	prefixed(store.TrustStores, "name", "Trust stores"),
-	indexed(store.ClientVPNEndpoints, "Client VPN endpoints"),
-	prefixed(store.CertificateRequests, "token", "").after(childrenIn(store.DNSChallenges, "certificate")),
-	prefixed(store.Certificates, "owner", "Certificates"),
-	prefixed(store.ACMEAccounts, "id", ""),
+	indexed(store.MirrorTargetsByAccount, "Traffic mirror targets"),
+	indexed(store.MirrorFiltersByAccount, "Traffic mirror filters").after(childrenIn(store.MirrorRulesByFilter)),
+	indexed(store.LoadBalancersByAccount, "Load balancers").
+		after(childrenIn(store.ListenersByBalancer, childrenIn(store.ListenerRulesByListener))),
+	indexed(store.TargetGroupsByAccount, "Target groups").after(childrenIn(store.TargetsByGroup)),
+	prefixed(store.TrustStoresByName, "Trust stores"),
+	indexed(store.ClientVPNEndpointsByAccount, "Client VPN endpoints"),
+	prefixed(store.CertificateRequestsByToken, "").after(childrenIn(store.DNSChallengesByCertificate)),
+	prefixed(store.CertificatesByOwner, "Certificates"),
+	keyed(store.ACMEAccounts, ""),
 }
 
 // network is no longer on any host when its turn comes.
 var network = []step{
-	indexed(store.InsightsAnalyses, ""),
-	indexed(store.InsightsPaths, "Reachability Analyzer paths"),
-	indexed(store.ElasticIPs, "Elastic IP addresses").removedBy(releaseAddress),
-	indexed(store.Interfaces, "Network interfaces"),
-	indexed(store.SecurityRules, ""),
-	indexed(store.SecurityGroups, "Security groups").after(childrenIn(store.SecurityRules, "source")),
-	indexed(store.PublicAccessExclusions, ""),
-	prefixed(store.PublicAccessOptions, "id", ""),
-	indexed(store.CIDRReservations, ""),
-	indexed(store.Subnets, "Subnets"),
-	indexed(store.RouteTables, "Route tables"),
-	indexed(store.NetworkACLs, "Network ACLs"),
-	indexed(store.InternetGateways, "Internet gateways"),
-	indexed(store.EgressOnlyGateways, "Egress-only internet gateways"),
-	indexed(store.VPNGateways, "Virtual private gateways"),
-	indexed(store.CustomerGateways, "Customer gateways"),
-	indexed(store.PrefixLists, "Prefix lists"),
-	indexed(store.VPCs, "VPCs").after(leaveZones),
-	indexed(store.DHCPOptions, ""),
+	indexed(store.InsightsAnalysesByAccount, ""),
+	indexed(store.InsightsPathsByAccount, "Reachability Analyzer paths"),
+	indexed(store.ElasticIPsByAccount, "Elastic IP addresses").removedBy(releaseAddress),
+	indexed(store.InterfacesByAccount, "Network interfaces"),
+	indexed(store.SecurityRulesByAccount, ""),
+	indexed(store.SecurityGroupsByAccount, "Security groups").after(childrenIn(store.SecurityRulesBySource)),
+	indexed(store.PublicAccessExclusionsByAccount, ""),
+	keyed(store.PublicAccessOptions, ""),
+	indexed(store.CIDRReservationsByAccount, ""),
+	indexed(store.SubnetsByAccount, "Subnets"),
+	indexed(store.RouteTablesByAccount, "Route tables"),
+	indexed(store.NetworkACLsByAccount, "Network ACLs"),
+	indexed(store.InternetGatewaysByAccount, "Internet gateways"),
+	indexed(store.EgressOnlyGatewaysByAccount, "Egress-only internet gateways"),
+	indexed(store.VPNGatewaysByAccount, "Virtual private gateways"),
+	indexed(store.PrefixListsByAccount, "Prefix lists"),
+	indexed(store.VPCsByAccount, "VPCs").after(leaveZones),
+	indexed(store.DHCPOptionsByAccount, ""),
 }
 
 // access has the account's keys and identities, and what others have granted to it.
 var access = []step{
-	prefixed(store.KMSAliases, "id", ""),
-	prefixed(store.KMSKeys, "owner", "KMS keys").after(childrenIn(store.KMSGrants, "key")),
+	keyed(store.KMSAliases, ""),
+	prefixed(store.KMSKeysByOwner, "KMS keys").after(childrenIn(store.KMSGrantsByKey)),
 	unlessReset(revokeShares),
 	unlessReset(revokeGrants),
 	unlessReset(revokeHardware),
-	indexed(store.AccessKeys, "Access keys").resetKeeps(keptKey).unlistedIf(func(k *model.AccessKey) bool { return k.Ended }),
-	prefixed(store.Logins, "id", "").resetKeeps(keptLogin),
+	indexed(store.AccessKeysByAccount, "Access keys").resetKeeps(keptKey).unlistedIf(func(k *model.AccessKey) bool { return k.Ended }),
+	keyed(store.Logins, "").resetKeeps(keptLogin),
 	inIAM(store.MFADevices, "MFA devices").resetKeeps(keptDevice),
 	inIAM(store.OIDCProviders, "OpenID Connect providers"),
-	prefixed(store.InstanceProfiles, "name", "Instance profiles"),
+	prefixed(store.InstanceProfilesByName, "Instance profiles"),
 	identities(model.IAMUser, "IAM users").resetKeeps(keptUser),
 	stepFunc(restoreAdministrator),
 	identities(model.IAMRole, "IAM roles"),
 	identities(model.IAMGroup, "IAM groups"),
-	prefixed(store.ManagedPolicies, "name", "IAM policies"),
-	prefixed(store.ConsoleSessions, "user", "").resetKeepsAll(), // without its row, a signed-out session would work again
-	prefixed(store.ClientTokens, "id", ""),
+	prefixed(store.ManagedPoliciesByName, "IAM policies"),
+	prefixed(store.ConsoleSessionsByUser, "").resetKeepsAll(), // without its row, a signed-out session would work again
+	keyed(store.ClientTokens, ""),
 }
 
 // records are the operator's. The ledger comes last, because it records the end of each resource.
 var records = []step{
-	prefixed(store.QuotaRequests, "quota", ""),
-	prefixed(store.Quotas, "id", "").resetKeepsAll(),
-	prefixed(store.RunLimits, "id", "").resetKeepsAll(),
-	indexed(store.CourseSteps, "Completed course steps").resetKeepsAll(),
-	prefixed(store.UsageDays, "id", "").resetKeepsAll(),
-	prefixed(store.OpenUsage, "id", "").resetKeepsAll(),
-	prefixed(store.UsageMarks, "id", "").resetKeepsAll(),
+	prefixed(store.QuotaRequestsByQuota, ""),
+	keyed(store.Quotas, "").resetKeepsAll(),
+	keyed(store.RunLimits, "").resetKeepsAll(),
+	indexed(store.CourseStepsByAccount, "Completed course steps").resetKeepsAll(),
+	keyed(store.UsageDays, "").resetKeepsAll(),
+	keyed(store.OpenUsage, "").resetKeepsAll(),
+	keyed(store.UsageMarks, "").resetKeepsAll(),
 }
 
 // unlessReset is a step that only a deletion takes.

@@ -19,12 +19,12 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 		return nil, err
 	}
 	reason = cmp.Or(reason, "The operator stopped all instances of the account")
-	for g := range store.ScalingGroups.Prefix(tx, "name", store.Key(account, "")) {
+	for g := range store.ScalingGroupsByName.Prefix(tx, store.Key(account, "")) {
 		if err := lifecycle.HoldGroup(tx, g, reason); err != nil {
 			return nil, err
 		}
 	}
-	for i := range store.Instances.By(tx, "account", account) {
+	for i := range store.InstancesByAccount.All(tx, account) {
 		running := i.Effective() == model.WantRunning
 		if !running && !startsAgain(tx, i) {
 			continue
@@ -49,5 +49,5 @@ func StopAll(tx *store.Tx, account, reason string) (stopped []string, err error)
 // instance has the reason CodeAccountStopped.
 func startsAgain(r store.Reader, i *model.Instance) bool {
 	return i.Effective() == model.WantStopped && i.Reason.Code != model.CodeAccountStopped &&
-		(strings.HasPrefix(i.Reason.Code, "Server.Spot") || store.Faults.Has(r, "resource", i.ID))
+		(strings.HasPrefix(i.Reason.Code, "Server.Spot") || store.FaultsByResource.Has(r, i.ID))
 }

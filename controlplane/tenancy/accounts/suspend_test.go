@@ -28,7 +28,7 @@ func TestStoppedInstancesAreNotReplaced(t *testing.T) {
 		c.begin(a, change)
 		c.settle()
 		states := map[model.Desired]int{}
-		for i := range store.Instances.By(c.db.Stale(), "account", a.id) {
+		for i := range store.InstancesByAccount.All(c.db.Stale(), a.id) {
 			states[i.Effective()]++
 		}
 		if states[model.WantRunning] != 0 || states[model.WantStopped] != 8 || states[model.WantTerminated] != 1 {
@@ -40,7 +40,7 @@ func TestStoppedInstancesAreNotReplaced(t *testing.T) {
 		t.Error("stopping again writes to the log")
 	}
 	a.Do(`StartInstances {"InstanceId":["$instance","$spot"]}`)
-	member := store.ScalingInstances.First(c.db.Stale(), "owner", store.Key(a.id, servicetest.Region)).ID
+	member := store.ScalingInstancesByOwner.First(c.db.Stale(), store.Key(a.id, servicetest.Region)).ID
 	a.Do(`autoscaling:ResumeProcesses {"AutoScalingGroupName":"web"}`)
 	if c.settle(); store.Instances.Get(c.db.Stale(), member).Effective() != model.WantTerminated {
 		t.Error("the resumed group does not replace its stopped instance")

@@ -18,7 +18,7 @@ const (
 	waitInstance = "instance"
 	waitVolume   = "volume"
 	waitSnapshot = "snapshot"
-	waitBox      = "network service" // a NAT gateway, or a node of an endpoint or a load balancer
+	waitNode     = "network service" // a NAT gateway, or a node of an endpoint or a load balancer
 	waitStray    = "unknown guest"
 	waitBucket   = "bucket"
 )

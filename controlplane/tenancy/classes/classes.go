@@ -1,6 +1,6 @@
 // Package classes manages the accounts of a class together: it creates them from a roster, gives them the class's
 // settings and sign-in links, suspends them at the end date, and deletes them. A student's account is an ordinary
-// account, so no service needs to know about classes (ADR 222).
+// account, so no service needs to know about classes (see DESIGN.md).
 package classes
 
 import (
@@ -10,13 +10,11 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
-
-// schema is the first schema of the store that has classes.
-const schema = 12
 
 // Cloud has what this package needs of the server's configuration.
 type Cloud struct {
@@ -33,8 +31,8 @@ var validName = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN._-]{0,23}$`)
 // Create adds a class without students or settings.
 func Create(tx *store.Tx, name string) error {
 	switch {
-	case !tx.Knows(schema):
-		return apierr.New("Unsupported", "cannot create a class: %v", store.ErrUpgrading)
+	case !tx.Knows(schema.Classes):
+		return store.ErrUpgrading
 	case !validName.MatchString(name):
 		return invalid("invalid class name %q: use up to 24 letters, digits, dots, hyphens and underscores, as in cloud-101", apierr.Clip(name))
 	case store.Classes.Get(tx, name) != nil:
@@ -54,7 +52,7 @@ func Find(r store.Reader, name string) (*model.Class, error) {
 
 // Members returns a class's students, without those whose accounts are being deleted.
 func Members(r store.Reader, class string) []*model.ClassMember {
-	return slices.DeleteFunc(slices.Collect(store.ClassMembers.By(r, "class", class)), func(m *model.ClassMember) bool {
+	return slices.DeleteFunc(slices.Collect(store.ClassMembersByClass.All(r, class)), func(m *model.ClassMember) bool {
 		a := store.Accounts.Get(r, m.Account)
 		return a == nil || a.State() == model.AccountDeleting
 	})

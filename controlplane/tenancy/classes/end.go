@@ -51,7 +51,7 @@ func advance(ctx context.Context, db store.DB, name string, now time.Time) (time
 // dueClass returns a class if it must be ended or removed now.
 func dueClass(r store.Reader, name string, now time.Time) *model.Class {
 	c := store.Classes.Get(r, name)
-	if c == nil || c.Deleting && store.ClassMembers.Has(r, "class", name) || !c.Deleting && (c.Ended || !over(c, now)) {
+	if c == nil || c.Deleting && store.ClassMembersByClass.Has(r, name) || !c.Deleting && (c.Ended || !over(c, now)) {
 		return nil
 	}
 	return c

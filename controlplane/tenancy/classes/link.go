@@ -40,7 +40,7 @@ func NewLink(tx *store.Tx, c *model.Class, account string, expires time.Time) (c
 
 // LinkOwner returns the student whose link has a code, if the link can be used. It does not use up the link.
 func LinkOwner(r store.Reader, code string, now time.Time) (*model.ClassMember, error) {
-	switch m := store.ClassMembers.First(r, "link", linkHash(code)); {
+	switch m := store.ClassMembersByLink.First(r, linkHash(code)); {
 	case m == nil:
 		return nil, apierr.WithStatus(http.StatusForbidden, "InvalidLink",
 			"This link was already used, was replaced or is incomplete. Sign in with your password, or ask your teacher for a new link.")

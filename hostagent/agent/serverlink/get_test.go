@@ -32,7 +32,7 @@ func TestGetSaysWhatIsNowhere(t *testing.T) {
 		{[]string{lacks, broken}, false, false},
 		{nil, false, false},
 	} {
-		u := &Link{client: client.Client(), kept: kept{Addresses: c.servers}}
+		u := &Link{client: client.Client(), cluster: clusterInfo{Addresses: c.servers}}
 		body, err := u.Get(t.Context(), "/file")
 		if err == nil && body != nil {
 			_ = body.Close()

@@ -32,12 +32,12 @@ func (u *Link) Accept(who pki.Identity) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if os.Remove(filepath.Join(u.dir, forgetFile)) == nil {
-		u.kept.Keys, u.kept.Removed = nil, nil // until a server says who they are now
+		u.cluster.Keys, u.cluster.Removed = nil, nil // until a server says who they are now
 	}
-	if slices.Contains(u.kept.Removed, who.ID) {
+	if slices.Contains(u.cluster.Removed, who.ID) {
 		return fmt.Errorf("%v %w", who, ErrRemoved)
 	}
-	if keys := u.kept.Keys[who.ID]; len(keys) > 0 && !slices.Contains(keys, who.Key) {
+	if keys := u.cluster.Keys[who.ID]; len(keys) > 0 && !slices.Contains(keys, who.Key) {
 		return fmt.Errorf("%v presented a different key than this host expects. "+
 			"If it lost its pki directory and no other server is available, run `mica host follow` on this host", who)
 	}
@@ -51,7 +51,7 @@ func (u *Link) Found(in *agentpb.Servers) {
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	now := u.kept
+	now := u.cluster
 	now.Addresses, now.Keys = nil, map[string][]string{}
 	for _, s := range in.Servers {
 		now.Addresses = append(now.Addresses, s.Address)
@@ -65,8 +65,8 @@ func (u *Link) Found(in *agentpb.Servers) {
 	if n := len(in.Authorities); n == 1 && in.Authorities[0] != u.member.Digest() && u.member.Adopted(in.Authorities[0]) {
 		now.Former = append(slices.Clone(now.Former), u.member.Digest())
 	}
-	if !reflect.DeepEqual(now, u.kept) {
-		u.kept = now
+	if !reflect.DeepEqual(now, u.cluster) {
+		u.cluster = now
 		if err := u.save(); err != nil {
 			u.log.Warn("cannot save the list of servers", "err", err)
 			return
@@ -131,5 +131,5 @@ func (u *Link) adoptOnce(ctx context.Context, next string) error {
 func (u *Link) Knows(authority string) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return slices.Contains(u.member.Authorities(), authority) || slices.Contains(u.kept.Former, authority)
+	return slices.Contains(u.member.Authorities(), authority) || slices.Contains(u.cluster.Former, authority)
 }

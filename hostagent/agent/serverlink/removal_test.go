@@ -28,7 +28,7 @@ func TestWhichErrorsSayRemoved(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return &Link{member: m, kept: kept{Addresses: []string{"10.0.0.1:7443"}}}
+		return &Link{member: m, cluster: clusterInfo{Addresses: []string{"10.0.0.1:7443"}}}
 	}
 	good, ended, out := with(time.Hour), with(-time.Hour), with(-time.Hour)
 	out.out = true

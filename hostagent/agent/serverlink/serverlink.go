@@ -41,17 +41,17 @@ type Link struct {
 	client *http.Client
 	late   *http.Client // for a certificate that has ended: servers renew it, and do nothing else
 
-	mu   sync.Mutex
-	kept kept
-	turn int
+	mu      sync.Mutex
+	cluster clusterInfo
+	turn    int
 	// out says that a server refused to renew this host's certificate, as it is no member.
 	out bool
 
 	next chan string // the authority that is to sign this host's certificate
 }
 
-// kept is what the host knows of the cluster.
-type kept struct {
+// clusterInfo is what the host knows of the cluster.
+type clusterInfo struct {
 	Addresses []string // of servers, in the order of their ids
 	Settings  json.RawMessage
 	Keys      map[string][]string `json:",omitempty"` // of servers, by id
@@ -71,7 +71,7 @@ func Open(dir string, log *slog.Logger) (*Link, error) {
 		return nil, nil // the certificate came last time, the rest did not: join again
 	}
 	if err == nil {
-		err = json.Unmarshal(b, &u.kept)
+		err = json.Unmarshal(b, &u.cluster)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", u.file(), err)
@@ -102,9 +102,9 @@ func Join(ctx context.Context, dir string, addresses []string, token pki.Token, 
 		if block == nil {
 			return nil, nil, errors.New("the server sent no CA certificate")
 		}
-		u.kept = kept{Addresses: slices.Clone(addresses), Settings: answer.Settings}
+		u.cluster = clusterInfo{Addresses: slices.Clone(addresses), Settings: answer.Settings}
 		for _, s := range answer.Servers {
-			u.kept.Addresses = append(u.kept.Addresses, s.Address)
+			u.cluster.Addresses = append(u.cluster.Addresses, s.Address)
 		}
 		// Before the certificate: with that alone the host would not know where to go.
 		return answer.Certificate, block.Bytes, u.save()
@@ -118,7 +118,7 @@ func Join(ctx context.Context, dir string, addresses []string, token pki.Token, 
 func (u *Link) file() string { return filepath.Join(u.dir, "cluster.json") }
 
 func (u *Link) save() error {
-	b, err := json.Marshal(u.kept)
+	b, err := json.Marshal(u.cluster)
 	if err != nil {
 		return err
 	}
@@ -139,21 +139,21 @@ func (u *Link) Seed(addresses []string) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	for _, a := range addresses {
-		if !slices.Contains(u.kept.Addresses, a) {
-			u.kept.Addresses = append(u.kept.Addresses, a)
+		if !slices.Contains(u.cluster.Addresses, a) {
+			u.cluster.Addresses = append(u.cluster.Addresses, a)
 		}
 	}
 }
 
 // Settings are the cloud's, as they were when the host joined.
-func (u *Link) Settings() json.RawMessage { return u.kept.Settings }
+func (u *Link) Settings() json.RawMessage { return u.cluster.Settings }
 
 // nextServer returns one server after the other.
 func (u *Link) nextServer() string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.turn++
-	return u.kept.Addresses[u.turn%len(u.kept.Addresses)]
+	return u.cluster.Addresses[u.turn%len(u.cluster.Addresses)]
 }
 
 // Source is this machine's address on the way to a server. Nothing is sent to learn it.
@@ -178,7 +178,7 @@ const maxMessage = 64 << 20
 func (u *Link) Servers() []string {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	return slices.Clone(u.kept.Addresses)
+	return slices.Clone(u.cluster.Addresses)
 }
 
 // Dial opens a connection to the server at an address.
@@ -204,7 +204,7 @@ func DialAs(host *pki.Member, server string, accept func(pki.Identity) error) (*
 // do not.
 func (u *Link) Get(ctx context.Context, path string) (io.ReadCloser, error) {
 	u.mu.Lock()
-	addresses := slices.Clone(u.kept.Addresses)
+	addresses := slices.Clone(u.cluster.Addresses)
 	u.mu.Unlock()
 	if len(addresses) == 0 {
 		return nil, errors.New("no server is known")

@@ -38,9 +38,9 @@ type Executor struct {
 	// Ready is called before a guest's first instruction: ErrNotYet if somebody is still to see its
 	// disks as they were before that. Nil: nobody is.
 	Ready func(b *agentpb.Boot) error
-	// Alone says that nobody else touches this host's guests, and that all of it ends at once: a plan
+	// Exclusive says that nobody else touches this host's guests, and that all of it ends at once: a plan
 	// is done to its end without a look after each step, and the record saved once.
-	Alone bool
+	Exclusive bool
 	// Records are where the instances' are; nil: in files below DataDir.
 	Records Records
 	DataDir string // records and console logs are in instances/<id> below
@@ -162,7 +162,7 @@ func (e *Executor) Reconcile(ctx context.Context, want *agentpb.Boot, instance s
 	t := &task{Executor: e, o: &o, at: o.Now, want: want, instance: instance}
 	defer func() { err = errors.Join(err, t.write()) }()
 	for n, step := range steps {
-		if n > 0 && (!e.Alone || step.Op == OpWait || step.Op == OpRefuse) {
+		if n > 0 && (!e.Exclusive || step.Op == OpWait || step.Op == OpRefuse) {
 			break
 		}
 		over, err := t.step(ctx, step)

@@ -16,7 +16,7 @@ func (t *task) storeDir() string { return filepath.Join(t.Dir(t.instance), "stor
 func (t *task) instanceStore() (disks []hypervisor.Disk, err error) {
 	for n := range t.want.GetStoreDisks() {
 		d := hypervisor.Disk{Format: "raw", Serial: fmt.Sprintf("ephemeral%d", n)}
-		if !t.Alone {
+		if !t.Exclusive {
 			d.Path = filepath.Join(t.storeDir(), d.Serial)
 			if err := sparse(d.Path, int64(t.want.GetStoreGb())*1e9); err != nil {
 				return nil, err

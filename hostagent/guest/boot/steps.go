@@ -93,7 +93,7 @@ func (t *task) do(ctx context.Context, s Step) error {
 			t.Mover.Forget(t.instance)
 		}
 		t.o.Record.Released = t.at
-		if !t.Alone {
+		if !t.Exclusive {
 			if err := os.Remove(t.ConsoleSocket(t.instance)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				return err
 			}
@@ -114,7 +114,7 @@ func unasked(cause string) bool {
 }
 
 func (t *task) save() error {
-	if t.Alone {
+	if t.Exclusive {
 		t.unsaved = true
 		return nil
 	}
@@ -130,7 +130,7 @@ func (t *task) write() error {
 }
 
 func (t *task) accept() error {
-	if !t.Alone { // else no guest has a socket
+	if !t.Exclusive { // else no guest has a socket
 		if err := os.MkdirAll(filepath.Dir(t.ConsoleSocket(t.instance)), 0o711); err != nil {
 			return err
 		}

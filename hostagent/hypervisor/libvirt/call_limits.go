@@ -65,7 +65,7 @@ func (d *Driver) reach(ctx context.Context, instance string, limit time.Duration
 	go func() {
 		<-done
 		d.lanes.wait(instance, kill, -1)
-		d.tell(instance, "QEMU is responding again or has exited")
+		d.report(instance, "QEMU is responding again or has exited")
 	}()
 	return fmt.Errorf("%w: libvirt has not finished a call for the guest: %s", hypervisor.ErrUnavailable, whySlow(instance))
 }

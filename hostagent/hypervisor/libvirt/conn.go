@@ -38,14 +38,14 @@ type watched struct {
 // Read notes the connection's end, and what QEMUs say.
 func (w *watched) Read(b []byte) (int, error) {
 	n, err := w.Conn.Read(b)
-	w.events.read(b[:n], w.tell)
+	w.events.read(b[:n], w.report)
 	if err != nil {
 		w.end()
 	}
 	return n, err
 }
 
-func (w *watched) tell(e qemuEvent) {
+func (w *watched) report(e qemuEvent) {
 	if hear := w.hear.Load(); hear != nil {
 		(*hear)(e)
 	}

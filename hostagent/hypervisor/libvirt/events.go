@@ -25,9 +25,9 @@ func (d *Driver) Events(ctx context.Context) <-chan hypervisor.Event {
 	return ch
 }
 
-// tell hands out a hint. A reader who does not keep up loses it and finds the change
+// report hands out a hint. A reader who does not keep up loses it and finds the change
 // by looking.
-func (d *Driver) tell(instance, what string) {
+func (d *Driver) report(instance, what string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for ch := range d.subs {
@@ -83,7 +83,7 @@ func (d *Driver) subscribe(s *session) error {
 	if err != nil {
 		return fmt.Errorf("subscribe to events: %w", err)
 	}
-	d.tell("", "connected")
+	d.report("", "connected")
 	return nil
 }
 
@@ -97,7 +97,7 @@ func (d *Driver) event(domain, what string, reboot bool) {
 		d.reboots[instance] = d.reboots[instance].add(time.Now())
 		d.mu.Unlock()
 	}
-	d.tell(instance, what)
+	d.report(instance, what)
 }
 
 // expectReboot notes that a reboot is asked for: the next reset is that one's.

@@ -18,7 +18,7 @@ func (h *Hypervisor) Fail(err error) {
 	defer h.mu.Unlock()
 	h.down = err
 	if err == nil {
-		h.tell("", "connected")
+		h.report("", "connected")
 	}
 }
 

@@ -31,6 +31,6 @@ func (h *Hypervisor) plugUSB(g *guest, d hypervisor.HostDevice, want hypervisor.
 		has.USB = d.USB
 	}
 	h.save(g)
-	h.tell(g.Guest.Instance, "device "+d.ID+" "+want.String())
+	h.report(g.Guest.Instance, "device "+d.ID+" "+want.String())
 	return nil
 }

@@ -138,6 +138,6 @@ func (a *arriving) Close() {
 	if g := a.h.guests[a.spec.Instance]; !a.finished && g != nil && g.Guest.Epoch == a.spec.Epoch {
 		delete(a.h.guests, a.spec.Instance)
 		_ = a.h.opt.Disk.Remove(simdisk.Guests + a.spec.Instance)
-		a.h.tell(a.spec.Instance, "undefined")
+		a.h.report(a.spec.Instance, "undefined")
 	}
 }

@@ -243,7 +243,7 @@ func (h *Hypervisor) Plug(ctx context.Context, instance string, epoch int64, d h
 		all[d.Key()] = want
 	}
 	h.save(g)
-	h.tell(instance, "device "+d.Key()+" "+want.String())
+	h.report(instance, "device "+d.Key()+" "+want.String())
 	return nil
 }
 
@@ -291,7 +291,7 @@ func (h *Hypervisor) signal(g *guest, s hypervisor.Signal) error {
 		}
 		delete(h.guests, g.Guest.Instance)
 		_ = h.opt.Disk.Remove(simdisk.Guests + g.Guest.Instance)
-		h.tell(g.Guest.Instance, "undefined")
+		h.report(g.Guest.Instance, "undefined")
 		return nil
 	case hypervisor.Resume:
 		if !active {
@@ -375,19 +375,19 @@ func (h *Hypervisor) become(g *guest, s hypervisor.State, end hypervisor.End) {
 		g.Guest.HostDevices = nil
 	}
 	h.save(g)
-	h.tell(g.Guest.Instance, strings.TrimSpace(s.String()+" "+string(end)))
+	h.report(g.Guest.Instance, strings.TrimSpace(s.String()+" "+string(end)))
 }
 
 func (h *Hypervisor) rebooted(g *guest) {
 	g.Guest.Reboots++
 	g.Guest.LastReboot = h.opt.Now()
 	h.say(g, "reboot: Restarting system\n"+h.bootText(g))
-	h.tell(g.Guest.Instance, "rebooted")
+	h.report(g.Guest.Instance, "rebooted")
 }
 
-// tell gives every subscriber a hint. One who does not keep up loses hints, as with
+// report gives every subscriber a hint. One who does not keep up loses hints, as with
 // a real hypervisor.
-func (h *Hypervisor) tell(instance, what string) {
+func (h *Hypervisor) report(instance, what string) {
 	for ch := range h.subs {
 		select {
 		case ch <- hypervisor.Event{Instance: instance, What: what}:

@@ -15,9 +15,9 @@ import (
 // Address6 is the resolver's address in every VPC that has an IPv6 block.
 var Address6 = netip.MustParseAddr("fd00:ec2::253")
 
-// tellIPv6 adds the AAAA and PTR records of a name, or removes them if by is -1. As on EC2, a name that contains an IPv4
+// addIPv6Name adds the AAAA and PTR records of a name, or removes them if by is -1. As on EC2, a name that contains an IPv4
 // address has none: they belong to an instance's resource name, or to a load balancer's name.
-func (s *zoneSet) tellIPv6(n *agentpb.Name, by int) {
+func (s *zoneSet) addIPv6Name(n *agentpb.Name, by int) {
 	name := cmp.Or(n.GetIpv6Resource(), n.GetResource())
 	for _, text := range n.GetIpv6() {
 		ip, err := netip.ParseAddr(text)

@@ -58,7 +58,7 @@ func TestIPv6Names(t *testing.T) {
 	check(client, balancer, dns.TypeAAAA, "NOERROR 2001:db8::9 2001:db8:0:1::9")
 	check("2001:db8:0:1::5", balancer, dns.TypeAAAA, "NOERROR 2001:db8:0:1::9")
 	check("2001:db8:0:1::5", balancer, dns.TypeA, "NOERROR 172.31.1.9")
-	h.zones.now.tell(v.Names[1], -1)
+	h.zones.now.addName(v.Names[1], -1)
 	check(client, "i-6"+zone, dns.TypeAAAA, "NXDOMAIN")
 	check(client, reverse("2001:db8::6"), dns.TypePTR, "NXDOMAIN")
 }

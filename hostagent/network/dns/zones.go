@@ -48,8 +48,8 @@ type zoneSet struct {
 
 // record is an address of a name, and how many names of interfaces say so.
 type record struct {
-	ip   netip.Addr
-	said int
+	ip         netip.Addr
+	references int
 }
 
 // news is what the agent knows of the names of a VPC's interfaces since the last call: see VPCs.Names.
@@ -78,10 +78,10 @@ func (z *zones) set(vpc *agentpb.VPC, names news) {
 	}
 	z.now.seen = now
 	for _, n := range gone {
-		z.now.tell(n, -1)
+		z.now.addName(n, -1)
 	}
 	for _, n := range come {
-		z.now.tell(n, 1)
+		z.now.addName(n, 1)
 	}
 }
 
@@ -104,7 +104,7 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 		s.own = dns.CanonicalName(own)
 	}
 	for _, n := range vpc.GetNames() {
-		s.tell(n, 1)
+		s.addName(n, 1)
 	}
 	s.add(API, "", metadata, 1)
 	if s.domain != "" { // EC2's name of the metadata service
@@ -113,9 +113,9 @@ func newZones(vpc *agentpb.VPC, now uint64) *zoneSet {
 	return s
 }
 
-// tell adds what leads to an interface's address, or with -1 takes it away.
-func (s *zoneSet) tell(n *agentpb.Name, by int) {
-	s.tellIPv6(n, by)
+// addName adds what leads to an interface's address, or with -1 takes it away.
+func (s *zoneSet) addName(n *agentpb.Name, by int) {
+	s.addIPv6Name(n, by)
 	ip, err := netip.ParseAddr(n.GetIp())
 	if err != nil || !ip.Is4() { // a name in an IPv6-only subnet has no IPv4 address
 		return
@@ -171,7 +171,7 @@ func (s *zoneSet) add(name, domain string, ip netip.Addr, by int) {
 		s.forward[name] = append(had, record{ip, 1})
 	case at < 0: // it never did
 	default:
-		if had[at].said += by; had[at].said <= 0 {
+		if had[at].references += by; had[at].references <= 0 {
 			s.forward[name] = slices.Delete(had, at, at+1)
 		}
 	}

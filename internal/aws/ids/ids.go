@@ -22,7 +22,6 @@ const (
 	RouteTableAssoc   = "rtbassoc"
 	InternetGateway   = "igw"
 	VPNGateway        = "vgw"
-	CustomerGateway   = "cgw"
 	ClientVPN         = "cvpn-endpoint"
 	ClientVPNAssoc    = "cvpn-assoc"
 	LAN               = "op" // an Outpost

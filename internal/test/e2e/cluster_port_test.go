@@ -53,7 +53,7 @@ func (m *Mica) waitForRounds(t *testing.T, id, mtu string) {
 	})
 }
 
-// TestGuestsSurviveOpeningTheClusterPort checks ADR 186: running guests keep their connections and their MTU, and new guests
+// TestGuestsSurviveOpeningTheClusterPort checks that running guests keep their connections and their MTU, and new guests
 // get the tunnels' MTU and reach the old guests.
 func TestGuestsSurviveOpeningTheClusterPort(t *testing.T) {
 	testkit.Long(t, testkit.GroupGuests)

@@ -16,7 +16,7 @@ import (
 )
 
 // TestAddHostToASingleMachine starts a plain `mica up` with a guest, and adds a second host. A guest there must exchange
-// full-size packets with the first guest, which still has the MTU from before the tunnels existed (ADR 186).
+// full-size packets with the first guest, which still has the MTU from before the tunnels existed.
 func TestAddHostToASingleMachine(t *testing.T) {
 	testkit.Long(t, testkit.GroupLab)
 	need(t)

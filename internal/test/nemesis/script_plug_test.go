@@ -13,7 +13,7 @@ import (
 
 // second is an instance's interface at device index 1, or nil.
 func second(v store.View, instance string) *model.Interface {
-	for i := range store.Interfaces.By(v, "instance", instance) {
+	for i := range store.InterfacesByInstance.All(v, instance) {
 		if i.DeviceIndex == 1 {
 			return i
 		}

@@ -9,7 +9,7 @@ answer; a QUERY is JMESPath:
     QUERY is VALUE        text as it is, anything else as JSON
     until QUERY is VALUE  the same, and call again until it is so
     QUERY > FILE          write the bytes of a binary value into a file
-    fails CODE            the command is refused with that error
+    fails CODE [TEXT]     the command is refused with that error, whose message contains TEXT
     newer ACTION          older command lines lack this action: leave it out there
     newer SERVICE:ACTION  the same, if they lack the whole service
     as KEY SECRET         call with this access key
@@ -109,8 +109,8 @@ def step(command, notes):
                 return
         elif m := re.fullmatch(r"as (\S+) (\S+)", note):
             key = fill(m[1]), fill(m[2])
-        elif m := re.fullmatch(r"fails (\S+)", note):
-            code = m[1]
+        elif m := re.fullmatch(r"fails (\S+) ?(.*)", note):
+            code, text = m[1], m[2]
         elif m := re.fullmatch(r"(\w+) > (\S+)", note):
             files.append((m[1], fill(m[2])))
         elif m := re.fullmatch(r"(\w+) = (.+)", note):
@@ -124,7 +124,7 @@ def step(command, notes):
     while True:
         status, out, err = run(service, args, key)
         if code:
-            if not status or f"({code})" not in err:
+            if not status or f"({code})" not in err or text not in err.split(f"({code})")[1]:
                 raise Wrong(f"want {code}, got {status}: {out}{err}")
             return
         if status:

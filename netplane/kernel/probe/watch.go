@@ -128,7 +128,7 @@ func (w *Watching) track(s sight) {
 	if len(w.sights) < mostSights {
 		w.sights = append(w.sights, s)
 	}
-	w.tell()
+	w.notify()
 }
 
 func (w *Watching) sighted(s Sighting) {
@@ -137,10 +137,10 @@ func (w *Watching) sighted(s Sighting) {
 	if len(w.frames) < mostSights && s.Link != farLink { // that is its being sent
 		w.frames = append(w.frames, s)
 	}
-	w.tell()
+	w.notify()
 }
 
-func (w *Watching) tell() {
+func (w *Watching) notify() {
 	select {
 	case w.more <- struct{}{}:
 	default:

@@ -4,8 +4,8 @@
 // the models name them, scalars are pointers, and each type knows how to read
 // itself from a request (DecodeQuery) or append itself to an answer (AppendXML).
 //
-// A new action is a line in actions.txt and a "make generate", which also writes a constant for
+// A new action is a line in members/SERVICE.txt and a "make generate", which also writes a constant for
 // each value of an enumeration that the code of controlplane names.
 package gen
 
-//go:generate go run github.com/micacloud/mica/controlplane/api/wire/internal/generate -actions actions.txt -out .
+//go:generate go run github.com/micacloud/mica/controlplane/api/wire/internal/generate -services services.txt -out .

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { json } from "./data/api.ts";
 import { useCloud } from "./data/cloud.ts";
 import { Mark, Sheets } from "./parts/mark.tsx";
-import { Wrong } from "./parts/parts.tsx";
+import { ErrorMessage } from "./parts/parts.tsx";
 import { go, useRoute } from "./parts/route.ts";
 import { Same } from "./parts/same.tsx";
 import { VisitBanner } from "./parts/visit-banner.tsx";
@@ -61,7 +61,7 @@ export function Frame({ title, command, children }: Props): VNode {
   const s = c.session;
   const operators = s?.operator === true ? operatorPlaces : [];
   const there = [...c.instances.values()].filter((i) => i.state !== "terminated").length;
-  const unlisted = c.failure !== null && showsInstances.test(at.pathname) && <div><b>{words.instances.unlisted}</b><Wrong of={c.failure} /></div>;
+  const unlisted = c.failure !== null && showsInstances.test(at.pathname) && <div><b>{words.instances.unlisted}</b><ErrorMessage of={c.failure} /></div>;
   return (
     <div class="frame">
       <a class="btn skip" href="#page">{words.toPage}</a>

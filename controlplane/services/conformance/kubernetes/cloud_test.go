@@ -154,7 +154,7 @@ func (c *cloud) reportInstances() {
 		if store.Instances.Get(view, b.Instance).Effective() != model.WantRunning {
 			report.Phase, report.Cause = model.PhaseReleased, model.EndAsked
 		}
-		for v := range store.Volumes.By(view, "instance", b.Instance) {
+		for v := range store.VolumesByInstance.All(view, b.Instance) {
 			if v.Attachment != "" {
 				report.Attachments = append(report.Attachments, lifecycle.AttachmentReport{ID: v.Attachment, Gone: v.Leaving != model.LeaveNot})
 			}

@@ -20,7 +20,7 @@ func init() {
 			Tags:           []*autoscaling.Tag{{Key: new("team"), Value: new("a")}},
 		})
 		w.update(func(tx *store.Tx) error {
-			g := store.ScalingGroups.First(tx, "name", store.Key(account, region, *name))
+			g := store.ScalingGroupsByName.First(tx, store.Key(account, region, *name))
 			return store.ScalingInstances.Put(tx, &model.ScalingInstance{ID: instance, Owned: g.Owned, Group: g.ID})
 		})
 		w.set(map[string]string{

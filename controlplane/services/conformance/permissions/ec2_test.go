@@ -5,12 +5,14 @@ import (
 	"errors"
 	"net/netip"
 	"os"
+	"reflect"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/controlplane/services/servicetest/resources"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -53,6 +55,25 @@ func ec2Do[Out any](w *world, request string) *Out {
 	return do[Out](w, "ec2:"+name, in)
 }
 
+// ec2ID makes a request, and returns the text at a path of its response, such as "Vpc.VpcId".
+func ec2ID(w *world, request, path string) (id string) {
+	name, in := ec2Request(w, request)
+	w.update(func(tx *store.Tx) error {
+		out, err := w.Env.Run(w.call(tx), "ec2:"+name, in)
+		if err != nil {
+			return err
+		}
+
+		at := reflect.ValueOf(out)
+		for member := range strings.SplitSeq(path, ".") {
+			at = at.Elem().FieldByName(member)
+		}
+		id = at.Elem().String()
+		return nil
+	})
+	return id
+}
+
 // ec2Rows stores the resources that need a host or a second account, and those of which only the tags matter.
 func ec2Rows(w *world) {
 	own, tags, vpc, subnet := w.call(nil).Owner(), model.Tags{"team": "a"}, w.values["VpcId"], w.values["SubnetId"]
@@ -76,13 +97,12 @@ func ec2Rows(w *world) {
 			}),
 			store.ElasticIPs.Put(tx, &model.ElasticIP{ID: id("eipalloc", "AllocationId"), Owned: own, Tags: tags,
 				PublicIP: netip.MustParseAddr("100.127.0.200")}),
-			store.NATGateways.Put(tx, &model.NATGateway{ID: id("nat", "NatGatewayId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
-			store.ConnectEndpoints.Put(tx, &model.NATGateway{ID: id("eice", "InstanceConnectEndpointId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
+			store.NATGateways.Put(tx, &model.NetworkNode{ID: id("nat", "NatGatewayId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
+			store.ConnectEndpoints.Put(tx, &model.NetworkNode{ID: id("eice", "InstanceConnectEndpointId"), Owned: own, Tags: tags, VPC: vpc, Subnet: subnet}),
 			store.InternetGateways.Put(tx, &model.InternetGateway{ID: id("igw", "InternetGatewayId", "GatewayId"), Owned: own, Tags: tags}),
 			store.VPNGateways.Put(tx, &model.VPNGateway{
 				ID: id("vgw", "VpnGatewayId", "EnableVgwRoutePropagation.GatewayId", "DisableVgwRoutePropagation.GatewayId"), Owned: own, Tags: tags,
 			}),
-			store.CustomerGateways.Put(tx, &model.CustomerGateway{ID: id("cgw", "CustomerGatewayId"), Owned: own, Tags: tags}),
 			store.PublicAccessExclusions.Put(tx, &model.PublicAccessExclusion{ID: id(ids.PublicExclusion, "ExclusionId"), Owned: own, Tags: tags}),
 			store.EgressOnlyGateways.Put(tx, &model.EgressOnlyGateway{ID: id("eigw", "EgressOnlyInternetGatewayId"), Owned: own, Tags: tags}),
 			store.DHCPOptions.Put(tx, &model.DHCPOptions{ID: id("dopt", "DhcpOptionsId"), Owned: own, Tags: tags}),
@@ -149,6 +169,12 @@ func ec2Resources(w *world) {
 		`RequestSpotFleet {"SpotFleetRequestConfig":{$Configs,"TargetCapacity":0,"IamFleetRole":"$Role"}}`).SpotFleetRequestId
 
 	all := []string{key, group}
+	for _, line := range resources.Section("create") {
+		request, result, _ := strings.Cut(line, " -> ")
+		member, path, _ := strings.Cut(result, "=")
+		v[member] = ec2ID(w, request, path)
+		all = append(all, v[member])
+	}
 	for _, member := range strings.Fields(`LaunchTemplateId InstanceId NetworkInterfaceId GroupId VolumeId CapacityReservationId RouteTableId NetworkAclId
 		SecurityGroupRuleId FleetId SpotFleetRequestId ImageId SubnetId VpcId SnapshotId VpcPeeringConnectionId HostId AllocationId NatGatewayId
 		ClientVpnEndpointId InstanceConnectEndpointId InternetGatewayId DhcpOptionsId PrefixListId ServiceId VpcEndpointId`) {

@@ -64,7 +64,7 @@ func newWorld(t *testing.T, service string) *world {
 	do[iam.AddRoleToInstanceProfileResult](w, "iam:AddRoleToInstanceProfile", &iam.AddRoleToInstanceProfileRequest{InstanceProfileName: name, RoleName: name})
 	w.key = *do[kms.CreateKeyResponse](w, "kms:CreateKey", &kms.CreateKeyRequest{Tags: []*kms.Tag{{TagKey: new("team"), TagValue: new("a")}}}).KeyMetadata.Arn
 	w.values = map[string]string{"ImageId": servicetest.Image, "InstanceType": "t3.nano", "AvailabilityZone": zone, "Key": "team", "TagKey": "team"}
-	for s := range store.Subnets.By(w.db.Stale(), "account", account) {
+	for s := range store.SubnetsByAccount.All(w.db.Stale(), account) {
 		w.set(map[string]string{"SubnetId": s.ID, "VpcId": s.VPC})
 	}
 	if fixture := fixtures[service]; fixture != nil {

@@ -102,7 +102,7 @@ func (n *accountNetwork) defaultOptions() (string, error) {
 		"domain-name":         {model.PrivateDomain(n.owner.Region)},
 		"domain-name-servers": {"AmazonProvidedDNS"},
 	}
-	for d := range store.DHCPOptions.By(n.tx, "account", n.owner.Account) {
+	for d := range store.DHCPOptionsByAccount.All(n.tx, n.owner.Account) {
 		if d.OwnedBy(n.owner.Account, n.owner.Region) && maps.EqualFunc(d.Values, values, slices.Equal) {
 			return d.ID, nil
 		}
@@ -152,7 +152,7 @@ func (n *accountNetwork) makeGateway() error {
 
 // mainTable returns a VPC's main route table.
 func mainTable(r store.Reader, vpc string) *model.RouteTable {
-	for t := range store.RouteTables.By(r, "vpc", vpc) {
+	for t := range store.RouteTablesByVPC.All(r, vpc) {
 		if t.Main {
 			return t
 		}
@@ -200,7 +200,7 @@ func (n *accountNetwork) makeACL() error {
 // ensureSubnet makes a zone's default subnet in the first free part of the VPC.
 func (n *accountNetwork) ensureSubnet(zone string) error {
 	var taken []netip.Prefix
-	for s := range store.Subnets.By(n.tx, "vpc", n.vpc.ID) {
+	for s := range store.SubnetsByVPC.All(n.tx, n.vpc.ID) {
 		if s.Default && s.Zone == zone {
 			return nil
 		}
@@ -222,7 +222,7 @@ func putSubnet(tx *store.Tx, s *model.Subnet) error {
 	if err := giveVNI(tx, s); err != nil {
 		return err
 	}
-	for acl := range store.NetworkACLs.By(tx, "vpc", s.VPC) {
+	for acl := range store.NetworkACLsByVPC.All(tx, s.VPC) {
 		if !acl.Default {
 			continue
 		}
@@ -236,7 +236,7 @@ func putSubnet(tx *store.Tx, s *model.Subnet) error {
 
 // giveVNIs gives the account's subnets of before there were VNIs theirs.
 func (n *accountNetwork) giveVNIs() error {
-	for s := range store.Subnets.By(n.tx, "account", n.owner.Account) {
+	for s := range store.SubnetsByAccount.All(n.tx, n.owner.Account) {
 		if s.VNI == 0 {
 			if err := giveVNI(n.tx, s); err != nil {
 				return err

@@ -19,29 +19,26 @@ import (
 )
 
 func (a *API) registerAddresses(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec {
-		return wire.Spec{Name: name, Resource: "elastic-ip", Mutates: true}
-	}
-	allocate := spec("AllocateAddress")
+	allocate := wire.Spec{Name: "AllocateAddress", Resource: "+elastic-ip", Mutates: true}
 	allocate.Partial = "addresses come only from Mica's own pool"
 	wire.Handle(r, allocate, a.allocateAddress)
 	wire.Check(r, "AllocateAddress", checkAllocateAddress)
-	wire.Handle(r, spec("AssociateAddress"), a.associateAddress)
+	wire.Handle(r, wire.Spec{Name: "AssociateAddress", Resource: "elastic-ip instance network-interface", Mutates: true}, a.associateAddress)
 	wire.Check(r, "AssociateAddress", checkAssociateAddress)
-	wire.Handle(r, spec("DisassociateAddress"), a.disassociateAddress)
+	wire.Handle(r, wire.Spec{Name: "DisassociateAddress", Resource: "elastic-ip network-interface", Mutates: true}, a.disassociateAddress)
 	wire.Check(r, "DisassociateAddress", func(in *gen.DisassociateAddressRequest) error {
 		return byIDAlone(in.AssociationId, in.PublicIp, "You must specify an association id when unmapping an address from a VPC instance")
 	})
-	wire.Handle(r, spec("ReleaseAddress"), a.releaseAddress)
+	wire.Handle(r, wire.Spec{Name: "ReleaseAddress", Resource: "elastic-ip", Mutates: true}, a.releaseAddress)
 	wire.Check(r, "ReleaseAddress", func(in *gen.ReleaseAddressRequest) error {
 		return byIDAlone(in.AllocationId, in.PublicIp, "You must specify an allocation id when releasing a VPC elastic IP address")
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeAddresses", Resource: "elastic-ip"}, a.describeAddresses)
-	wire.Handle(r, wire.Spec{Name: "DescribeAddressesAttribute", Resource: "elastic-ip"}, a.describeAddressesAttribute)
-	names := spec("ModifyAddressAttribute")
+	wire.Handle(r, wire.Spec{Name: "DescribeAddresses"}, a.describeAddresses)
+	wire.Handle(r, wire.Spec{Name: "DescribeAddressesAttribute"}, a.describeAddressesAttribute)
+	names := wire.Spec{Name: "ModifyAddressAttribute", Resource: "elastic-ip", Mutates: true}
 	names.Partial = "the name is only stored; the owner of the address pool must serve reverse DNS"
 	wire.Handle(r, names, a.modifyAddressAttribute)
-	wire.Handle(r, spec("ResetAddressAttribute"), a.resetAddressAttribute)
+	wire.Handle(r, wire.Spec{Name: "ResetAddressAttribute", Resource: "elastic-ip", Mutates: true}, a.resetAddressAttribute)
 }
 
 // byIDAlone refuses what names an address by itself: in a VPC, EC2 wants ids.
@@ -125,7 +122,7 @@ func addressOf(c *action.Call, id, public *string) (*model.ElasticIP, error) {
 	if id != nil {
 		return resource.ElasticIPs.Require(c, *id)
 	}
-	e := store.ElasticIPs.First(c, "public", *public)
+	e := store.ElasticIPsByPublic.First(c, *public)
 	if e == nil || !e.OwnedBy(c.Account, c.Region) {
 		return nil, noAddress(*public)
 	}
@@ -201,7 +198,7 @@ func ofGateway(r store.Reader, e *model.ElasticIP) bool {
 
 // elasticOf returns the Elastic IP of a private address of an interface, or nil.
 func elasticOf(r store.Reader, eni string, private netip.Addr) *model.ElasticIP {
-	for e := range store.ElasticIPs.By(r, "interface", eni) {
+	for e := range store.ElasticIPsByInterface.All(r, eni) {
 		if e.PrivateIP == private {
 			return e
 		}
@@ -213,7 +210,7 @@ func (a *API) disassociateAddress(c *action.Call, in *gen.DisassociateAddressReq
 	if in.AssociationId == nil {
 		return nil, resource.MissingParameter("associationId")
 	}
-	e := store.ElasticIPs.First(c, "association", *in.AssociationId)
+	e := store.ElasticIPsByAssociation.First(c, *in.AssociationId)
 	switch {
 	case e == nil || !e.OwnedBy(c.Account, c.Region):
 		return nil, noAssociation(*in.AssociationId)
@@ -232,7 +229,7 @@ func (a *API) releaseAddress(c *action.Call, in *gen.ReleaseAddressRequest) (*ge
 	case err != nil:
 		return nil, err
 	case in.NetworkBorderGroup != nil && *in.NetworkBorderGroup != e.Region:
-		return nil, resource.AddressKind.NotFound(e.ID)
+		return nil, resource.ElasticIPs.Kind.NotFound(e.ID)
 	case e.Association != "":
 		return nil, apierr.New("InvalidIPAddress.InUse", "Address %s is in use.", e.PublicIP)
 	}

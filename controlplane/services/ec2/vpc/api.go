@@ -44,6 +44,9 @@ type API struct {
 // New returns the network actions of a cloud.
 func New(cloud *resource.Cloud, deps Deps) *API { return &API{cloud: cloud, deps: deps} }
 
+// standalone registers the actions of the resources that are declared in one file, which adds itself in its init.
+var standalone []func(*API, *wire.Registry[*action.Call])
+
 // Register adds the actions to a registry.
 func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerVPC(r)
@@ -56,7 +59,6 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerGateways(r)
 	a.registerVPNGateways(r)
 	a.registerLANs(r)
-	a.registerCustomerGateways(r)
 	a.registerClientVPN(r)
 	a.registerPublicAccess(r)
 	a.registerNATGateways(r)
@@ -75,13 +77,16 @@ func (a *API) Register(r *wire.Registry[*action.Call]) {
 	a.registerMirroring(r)
 	a.registerInsights(r)
 	a.registerGroupReferences(r)
+	for _, register := range standalone {
+		register(a, r)
+	}
 }
 
 func (a *API) registerVPC(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcs", Resource: "vpc"}, a.describeVpcs)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcs"}, a.describeVpcs)
 	wire.Handle(r, wire.Spec{Name: "DescribeVpcAttribute", Resource: "vpc"}, a.describeVpcAttribute)
-	wire.Handle(r, wire.Spec{Name: "DescribeSubnets", Resource: "subnet"}, a.describeSubnets)
-	wire.Handle(r, wire.Spec{Name: "DescribeRouteTables", Resource: "route-table"}, a.describeRouteTables)
-	wire.Handle(r, wire.Spec{Name: "DescribeNetworkAcls", Resource: "network-acl"}, a.describeNetworkAcls)
-	wire.Handle(r, wire.Spec{Name: "DescribeDhcpOptions", Resource: "dhcp-options"}, a.describeDhcpOptions)
+	wire.Handle(r, wire.Spec{Name: "DescribeSubnets"}, a.describeSubnets)
+	wire.Handle(r, wire.Spec{Name: "DescribeRouteTables"}, a.describeRouteTables)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkAcls"}, a.describeNetworkAcls)
+	wire.Handle(r, wire.Spec{Name: "DescribeDhcpOptions"}, a.describeDhcpOptions)
 }

@@ -88,7 +88,7 @@ func checkAddedBlock(have []netip.Prefix, p netip.Prefix) error {
 
 // checkBlockRoutes refuses a block that routes or peerings of the VPC lead elsewhere.
 func checkBlockRoutes(c *action.Call, v *model.VPC, p netip.Prefix) error {
-	for t := range store.RouteTables.By(c, "vpc", v.ID) {
+	for t := range store.RouteTablesByVPC.All(c, v.ID) {
 		for _, r := range t.Routes {
 			// A smaller block than the route's is fine: the local route is more specific.
 			if r.Target != localTarget && r.Destination.IsValid() && p.Contains(r.Destination.Addr()) && p.Bits() <= r.Destination.Bits() {
@@ -96,7 +96,7 @@ func checkBlockRoutes(c *action.Call, v *model.VPC, p netip.Prefix) error {
 			}
 		}
 	}
-	for x := range store.Peerings.By(c, "vpc", v.ID) {
+	for x := range store.PeeringsByVPC.All(c, v.ID) {
 		other := store.VPCs.Get(c, x.Other(v.ID).VPC)
 		if x.State == model.PeeringActive && other != nil && overlapsAny(other.CIDRs(), p) {
 			return apierr.New("InvalidVpc.Range", "The CIDR '%s' overlaps with a CIDR of the peer VPC of %s.", p, x.ID)

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -16,11 +17,11 @@ import (
 
 func (a *API) registerCIDRReservations(r *wire.Registry[*action.Call]) {
 	const subnet = "subnet"
-	wire.Handle(r, wire.Spec{Name: "CreateSubnetCidrReservation", Resource: subnet, Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "CreateSubnetCidrReservation", Resource: "+subnet-cidr-reservation subnet", Mutates: true,
 		Partial: "IPv4 prefixes cannot be assigned to network interfaces"}, a.createCIDRReservation)
 	wire.Check(r, "CreateSubnetCidrReservation", checkCreateCIDRReservation)
-	wire.Handle(r, wire.Spec{Name: "GetSubnetCidrReservations", Resource: subnet}, getCIDRReservations)
-	wire.Handle(r, wire.Spec{Name: "DeleteSubnetCidrReservation", Resource: subnet, Mutates: true}, deleteCIDRReservation)
+	wire.Handle(r, wire.Spec{Name: "GetSubnetCidrReservations"}, getCIDRReservations)
+	wire.Handle(r, wire.Spec{Name: "DeleteSubnetCidrReservation", Resource: "subnet-cidr-reservation", Mutates: true}, deleteCIDRReservation)
 }
 
 func checkCreateCIDRReservation(in *gen.CreateSubnetCidrReservationRequest) error {
@@ -31,7 +32,7 @@ func checkCreateCIDRReservation(in *gen.CreateSubnetCidrReservationRequest) erro
 }
 
 func (a *API) createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrReservationRequest) (*gen.CreateSubnetCidrReservationResult, error) {
-	if !c.Knows(3) {
+	if !c.Knows(schema.CIDRReservations) {
 		return nil, store.ErrUpgrading
 	}
 	block, err := parseReservedBlock(*in.Cidr)
@@ -55,7 +56,7 @@ func (a *API) createCIDRReservation(c *action.Call, in *gen.CreateSubnetCidrRese
 	} else if !encloses(s.CIDR, block) {
 		return nil, apierr.New("InvalidParameterValue", "The CIDR %s is not within the subnet's CIDR %s.", block, s.CIDR)
 	}
-	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
+	for x := range store.CIDRReservationsBySubnet.All(c, s.ID) {
 		if x.CIDR.Overlaps(block) {
 			return nil, apierr.New("InvalidParameterValue", "The CIDR %s overlaps with the CIDR %s of reservation %s.", block, x.CIDR, x.ID)
 		}
@@ -108,7 +109,7 @@ func toCIDRReservation(x *model.CIDRReservation) *gen.SubnetCidrReservation {
 
 // keptBack returns the parts of a subnet of which no address is given out by itself. Who names one gets it.
 func keptBack(r store.Reader, subnet string) (out []netip.Prefix) {
-	for x := range store.CIDRReservations.By(r, "subnet", subnet) {
+	for x := range store.CIDRReservationsBySubnet.All(r, subnet) {
 		out = append(out, x.CIDR)
 	}
 	return out

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -22,52 +23,51 @@ import (
 
 // The quotas of Client VPN: AWS Client VPN administrator guide, "AWS Client VPN quotas".
 var (
-	quotaClientVPNs = quota.Quota{
-		Name: "client-vpn-endpoints-per-region", Default: 5, Error: "ClientVpnEndpointLimitExceeded", Noun: "Client VPN endpoints",
-		AWS: "ec2", Title: "Client VPN endpoints per Region",
-	}
-	quotaClientVPNRules = quota.Quota{
-		Name: "rules-per-client-vpn-endpoint", Default: 200, Error: "ClientVpnAuthorizationRuleLimitExceeded", Noun: "authorization rules",
-		AWS: "ec2", Title: "Authorization rules per Client VPN endpoint",
-	}
-	quotaClientVPNRoutes = quota.Quota{
-		Name: "routes-per-client-vpn-network", Default: 100, Error: "ClientVpnRouteLimitExceeded", Noun: "routes of the target network",
-		AWS: "ec2", Title: "Routes per Client VPN target network association",
-	}
+	quotaClientVPNs = resource.NewQuota(quota.Quota{
+		Name: "client-vpn-endpoints-per-region", Default: 5, Error: "ClientVpnEndpointLimitExceeded",
+		Noun: "Client VPN endpoints", AWS: "ec2", Title: "Client VPN endpoints per Region",
+	}, resource.Total(store.ClientVPNEndpointsByAccount, nil))
+	quotaClientVPNRules = resource.NewQuota(quota.Quota{
+		Name: "rules-per-client-vpn-endpoint", Default: 200, Error: "ClientVpnAuthorizationRuleLimitExceeded",
+		Noun: "authorization rules", AWS: "ec2", Title: "Authorization rules per Client VPN endpoint",
+	}, resource.Highest(store.ClientVPNEndpointsByAccount, func(_ store.Reader, e *model.ClientVPNEndpoint) int { return len(e.Rules) }))
+	quotaClientVPNRoutes = resource.NewQuota(quota.Quota{
+		Name: "routes-per-client-vpn-network", Default: 100, Error: "ClientVpnRouteLimitExceeded",
+		Noun: "routes of the target network", AWS: "ec2", Title: "Routes per Client VPN target network association",
+	}, resource.Highest(store.ClientVPNEndpointsByAccount, vpnRoutesUsed))
 )
 
 const certificateAuthentication = "certificate-authentication"
 
 func (a *API) registerClientVPN(r *wire.Registry[*action.Call]) {
-	reads := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: resource.ClientVPNEndpoints.Name} }
-	writes := func(name string) wire.Spec { s := reads(name); s.Mutates = true; return s }
-	create, connections := writes("CreateClientVpnEndpoint"), reads("DescribeClientVpnConnections")
+	create := wire.Spec{Name: "CreateClientVpnEndpoint", Resource: "+client-vpn-endpoint security-group vpc", Mutates: true}
+	connections := wire.Spec{Name: "DescribeClientVpnConnections", Resource: "client-vpn-endpoint"}
 	create.Partial = "only certificate authentication and IPv4"
 	connections.Hosts, connections.Partial = true, "packets are not counted"
 
 	wire.Handle(r, create, a.createClientVPN)
 	wire.Check(r, create.Name, checkCreateClientVPN)
-	wire.Handle(r, reads("DescribeClientVpnEndpoints"), a.describeClientVPNs)
-	wire.Handle(r, writes("ModifyClientVpnEndpoint"), a.modifyClientVPN)
-	wire.Handle(r, writes("DeleteClientVpnEndpoint"), a.deleteClientVPN)
+	wire.Handle(r, wire.Spec{Name: "DescribeClientVpnEndpoints"}, a.describeClientVPNs)
+	wire.Handle(r, wire.Spec{Name: "ModifyClientVpnEndpoint", Resource: "client-vpn-endpoint security-group vpc", Mutates: true}, a.modifyClientVPN)
+	wire.Handle(r, wire.Spec{Name: "DeleteClientVpnEndpoint", Resource: "client-vpn-endpoint", Mutates: true}, a.deleteClientVPN)
 
-	wire.Handle(r, writes("AssociateClientVpnTargetNetwork"), a.associateTargetNetwork)
-	wire.Handle(r, reads("DescribeClientVpnTargetNetworks"), a.describeTargetNetworks)
-	wire.Handle(r, writes("DisassociateClientVpnTargetNetwork"), a.disassociateTargetNetwork)
-	wire.Handle(r, writes("ApplySecurityGroupsToClientVpnTargetNetwork"), a.applyClientVPNGroups)
+	wire.Handle(r, wire.Spec{Name: "AssociateClientVpnTargetNetwork", Resource: "client-vpn-endpoint subnet", Mutates: true}, a.associateTargetNetwork)
+	wire.Handle(r, wire.Spec{Name: "DescribeClientVpnTargetNetworks", Resource: "client-vpn-endpoint"}, a.describeTargetNetworks)
+	wire.Handle(r, wire.Spec{Name: "DisassociateClientVpnTargetNetwork", Resource: "client-vpn-endpoint", Mutates: true}, a.disassociateTargetNetwork)
+	wire.Handle(r, wire.Spec{Name: "ApplySecurityGroupsToClientVpnTargetNetwork", Resource: "client-vpn-endpoint security-group vpc", Mutates: true}, a.applyClientVPNGroups)
 
-	wire.Handle(r, writes("AuthorizeClientVpnIngress"), a.authorizeClientVPN)
-	wire.Handle(r, reads("DescribeClientVpnAuthorizationRules"), a.describeClientVPNRules)
-	wire.Handle(r, writes("RevokeClientVpnIngress"), a.revokeClientVPN)
-	wire.Handle(r, writes("CreateClientVpnRoute"), a.createClientVPNRoute)
-	wire.Handle(r, reads("DescribeClientVpnRoutes"), a.describeClientVPNRoutes)
-	wire.Handle(r, writes("DeleteClientVpnRoute"), a.deleteClientVPNRoute)
+	wire.Handle(r, wire.Spec{Name: "AuthorizeClientVpnIngress", Resource: "client-vpn-endpoint", Mutates: true}, a.authorizeClientVPN)
+	wire.Handle(r, wire.Spec{Name: "DescribeClientVpnAuthorizationRules", Resource: "client-vpn-endpoint"}, a.describeClientVPNRules)
+	wire.Handle(r, wire.Spec{Name: "RevokeClientVpnIngress", Resource: "client-vpn-endpoint", Mutates: true}, a.revokeClientVPN)
+	wire.Handle(r, wire.Spec{Name: "CreateClientVpnRoute", Resource: "client-vpn-endpoint subnet", Mutates: true}, a.createClientVPNRoute)
+	wire.Handle(r, wire.Spec{Name: "DescribeClientVpnRoutes", Resource: "client-vpn-endpoint"}, a.describeClientVPNRoutes)
+	wire.Handle(r, wire.Spec{Name: "DeleteClientVpnRoute", Resource: "client-vpn-endpoint subnet", Mutates: true}, a.deleteClientVPNRoute)
 
 	wire.Handle(r, connections, a.describeClientVPNConnections)
-	wire.HandlePrepared(r, writes("TerminateClientVpnConnections"), a.endVPNConnections, terminateVPNConnections)
-	wire.Handle(r, reads("ExportClientVpnClientConfiguration"), exportClientConfiguration)
-	wire.Handle(r, writes("ImportClientVpnClientCertificateRevocationList"), importRevocations)
-	wire.Handle(r, reads("ExportClientVpnClientCertificateRevocationList"), exportRevocations)
+	wire.HandlePrepared(r, wire.Spec{Name: "TerminateClientVpnConnections", Resource: "client-vpn-endpoint", Mutates: true}, a.endVPNConnections, terminateVPNConnections)
+	wire.Handle(r, wire.Spec{Name: "ExportClientVpnClientConfiguration", Resource: "client-vpn-endpoint"}, exportClientConfiguration)
+	wire.Handle(r, wire.Spec{Name: "ImportClientVpnClientCertificateRevocationList", Resource: "client-vpn-endpoint", Mutates: true}, importRevocations)
+	wire.Handle(r, wire.Spec{Name: "ExportClientVpnClientCertificateRevocationList", Resource: "client-vpn-endpoint"}, exportRevocations)
 }
 
 // clientVPN returns a copy of one of the caller's endpoints. Its slices are still the row's.
@@ -124,7 +124,7 @@ func parseClientBlock(text string) (netip.Prefix, error) {
 }
 
 func (a *API) createClientVPN(c *action.Call, in *gen.CreateClientVpnEndpointRequest) (*gen.CreateClientVpnEndpointResult, error) {
-	if !c.Knows(11) {
+	if !c.Knows(schema.ClientVPN) {
 		return nil, store.ErrUpgrading
 	}
 	if err := checkCreateClientVPN(in); err != nil {

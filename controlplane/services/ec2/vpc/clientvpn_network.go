@@ -69,7 +69,7 @@ func (a *API) associateTargetNetwork(c *action.Call, in *gen.AssociateClientVpnT
 	}
 	eni := *created
 	eni.Kind = model.KindClientVPN
-	n := &model.NATGateway{
+	n := &model.NetworkNode{
 		ID: ids.New(ids.ClientVPNAssoc), Owned: e.Owned, ClientVPN: e.ID, VPC: s.VPC, Subnet: s.ID, Interface: eni.ID, PrivateIP: eni.PrivateIP,
 		State: model.NATPending, Created: c.Now(),
 	}
@@ -138,10 +138,10 @@ func partListing[R any](name, endpoint string, rows []R, key func(R) string, fie
 	}
 }
 
-var targetNetworkFilters = resource.Fields[*model.NATGateway]{
-	"association-id":    func(n *model.NATGateway) []string { return resource.StringValue(n.ID) },
-	"target-network-id": func(n *model.NATGateway) []string { return resource.StringValue(n.Subnet) },
-	"vpc-id":            func(n *model.NATGateway) []string { return resource.StringValue(n.VPC) },
+var targetNetworkFilters = resource.Fields[*model.NetworkNode]{
+	"association-id":    func(n *model.NetworkNode) []string { return resource.StringValue(n.ID) },
+	"target-network-id": func(n *model.NetworkNode) []string { return resource.StringValue(n.Subnet) },
+	"vpc-id":            func(n *model.NetworkNode) []string { return resource.StringValue(n.VPC) },
 }
 
 func (a *API) describeTargetNetworks(c *action.Call, in *gen.DescribeClientVpnTargetNetworksRequest) (*gen.DescribeClientVpnTargetNetworksResult, error) {
@@ -149,12 +149,12 @@ func (a *API) describeTargetNetworks(c *action.Call, in *gen.DescribeClientVpnTa
 	if err != nil {
 		return nil, err
 	}
-	nodes := slices.DeleteFunc(slices.Collect(store.ClientVPNNodes.By(c, "endpoint", e.ID)), func(n *model.NATGateway) bool {
+	nodes := slices.DeleteFunc(slices.Collect(store.ClientVPNNodesByEndpoint.All(c, e.ID)), func(n *model.NetworkNode) bool {
 		return !natLives(n) || len(in.AssociationIds) > 0 && !slices.Contains(in.AssociationIds, n.ID)
 	})
-	listing := partListing("DescribeClientVpnTargetNetworks", e.ID, nodes, func(n *model.NATGateway) string { return n.ID }, targetNetworkFilters)
+	listing := partListing("DescribeClientVpnTargetNetworks", e.ID, nodes, func(n *model.NetworkNode) string { return n.ID }, targetNetworkFilters)
 	rows, next, err := listing.Page(c, nil, in.Filters, in.MaxResults, in.NextToken)
-	networks := kit.Map(rows, func(n *model.NATGateway) *gen.TargetNetwork {
+	networks := kit.Map(rows, func(n *model.NetworkNode) *gen.TargetNetwork {
 		return &gen.TargetNetwork{
 			AssociationId: &n.ID, ClientVpnEndpointId: &e.ID, VpcId: &n.VPC, TargetNetworkId: &n.Subnet, SecurityGroups: e.Groups,
 			Status: associationStatus(n, lifecycle.VPNServer(c, e.ID)),
@@ -163,7 +163,7 @@ func (a *API) describeTargetNetworks(c *action.Call, in *gen.DescribeClientVpnTa
 	return &gen.DescribeClientVpnTargetNetworksResult{ClientVpnTargetNetworks: networks, NextToken: next}, err
 }
 
-func associationStatus(n, server *model.NATGateway) *gen.AssociationStatus {
+func associationStatus(n, server *model.NetworkNode) *gen.AssociationStatus {
 	switch {
 	case n.State == model.NATDeleting:
 		return &gen.AssociationStatus{Code: new("disassociating")}

@@ -99,7 +99,7 @@ func (a *API) createClientVPNRoute(c *action.Call, in *gen.CreateClientVpnRouteR
 	switch {
 	case route.Subnet == "local":
 		return nil, apierr.New("Unsupported", "The target 'local' is not supported: clients cannot reach each other.")
-	case !slices.ContainsFunc(lifecycle.VPNNodes(c, e.ID), func(n *model.NATGateway) bool { return n.Subnet == route.Subnet }):
+	case !slices.ContainsFunc(lifecycle.VPNNodes(c, e.ID), func(n *model.NetworkNode) bool { return n.Subnet == route.Subnet }):
 		return nil, apierr.New("InvalidClientVpnActiveAssociationNotFound",
 			"The subnet '%s' is not a target network of the endpoint. Associate it first.", apierr.Clip(route.Subnet))
 	case slices.Contains(existing, route.Destination):

@@ -129,7 +129,7 @@ func setVPNLog(c *action.Call, e *model.ClientVPNEndpoint, in *gen.ConnectionLog
 	switch {
 	case e.LogGroup == "":
 		return resource.MissingParameter("ConnectionLogOptions.CloudwatchLogGroup")
-	case !store.LogGroups.Has(c, "name", store.Key(c.Account, c.Region, e.LogGroup)):
+	case !store.LogGroupsByName.Has(c, store.Key(c.Account, c.Region, e.LogGroup)):
 		return invalidVPNValue("The log group '%s' does not exist. Create it first.", apierr.Clip(e.LogGroup))
 	case !logStreamName.MatchString(e.LogStream):
 		return invalidVPNValue("The name of a log stream can have at most 512 characters, without ':' and '*'.")

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -18,11 +19,11 @@ import (
 
 func (a *API) registerConnectEndpoints(r *wire.Registry[*action.Call]) {
 	const endpoint = "instance-connect-endpoint"
-	wire.Handle(r, wire.Spec{Name: "CreateInstanceConnectEndpoint", Resource: endpoint, Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "CreateInstanceConnectEndpoint", Resource: "+instance-connect-endpoint subnet security-group", Mutates: true,
 		Partial: "instances see the endpoint's address, not the client's"}, a.createConnectEndpoint)
 	wire.Check(r, "CreateInstanceConnectEndpoint", checkCreateConnectEndpoint)
-	wire.Handle(r, wire.Spec{Name: "DescribeInstanceConnectEndpoints", Resource: endpoint}, a.describeConnectEndpoints)
-	wire.Handle(r, wire.Spec{Name: "DeleteInstanceConnectEndpoint", Resource: endpoint, Mutates: true}, a.deleteConnectEndpoint)
+	wire.Handle(r, wire.Spec{Name: "DescribeInstanceConnectEndpoints"}, a.describeConnectEndpoints)
+	wire.Handle(r, wire.Spec{Name: "DeleteInstanceConnectEndpoint", Resource: "instance-connect-endpoint", Mutates: true}, a.deleteConnectEndpoint)
 }
 
 func checkCreateConnectEndpoint(in *gen.CreateInstanceConnectEndpointRequest) error {
@@ -35,7 +36,7 @@ func checkCreateConnectEndpoint(in *gen.CreateInstanceConnectEndpointRequest) er
 }
 
 func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnectEndpointRequest) (*gen.CreateInstanceConnectEndpointResult, error) {
-	if !c.Knows(3) {
+	if !c.Knows(schema.InstanceConnect) {
 		return nil, store.ErrUpgrading
 	}
 	tags, err := resource.ParseTagSpecs(in.TagSpecifications, "instance-connect-endpoint")
@@ -50,10 +51,10 @@ func (a *API) createConnectEndpoint(c *action.Call, in *gen.CreateInstanceConnec
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaConnectEndpoints, resource.Count(resource.OwnedRows(store.ConnectEndpoints)(c), natLives), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaConnectEndpoints, resource.Count(resource.OwnedRows(store.ConnectEndpointsByAccount)(c), natLives), 1); err != nil {
 		return nil, err
 	}
-	e := &model.NATGateway{ID: ids.New(ids.ConnectEndpoint), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, State: model.NATPending, Created: c.Now(), Tags: tags["instance-connect-endpoint"].Clone()}
+	e := &model.NetworkNode{ID: ids.New(ids.ConnectEndpoint), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, State: model.NATPending, Created: c.Now(), Tags: tags["instance-connect-endpoint"].Clone()}
 	eni, err := CreateInterface(c.Tx, e.Owned, InterfaceSpec{Subnet: s, Groups: groups, SourceDestCheck: true, Description: "EC2 Instance Connect Endpoint " + e.ID})
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/compute/quota"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -24,10 +25,22 @@ const (
 	maxDeviceName      = 255
 )
 
+var (
+	customerGateways = resource.NewType("customer-gateway", store.CustomerGatewaysByAccount,
+		resource.IDsWithCodes("cgw", "customerGateway ID", "InvalidCustomerGatewayId.Malformed", "InvalidCustomerGatewayID.NotFound"))
+
+	quotaCustomerGateways = resource.NewQuota(quota.Quota{
+		Name: "customer-gateways-per-region", Default: 50, Error: "CustomerGatewayLimitExceeded",
+		Noun: "customer gateways", AWS: "ec2/L-4FB7FF5D", Title: "Customer gateways per region",
+	}, resource.Total(store.CustomerGatewaysByAccount, nil))
+)
+
+func init() { standalone = append(standalone, (*API).registerCustomerGateways) }
+
 func (a *API) registerCustomerGateways(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateCustomerGateway", Resource: "customer-gateway", Mutates: true}, a.createCustomerGateway)
+	wire.Handle(r, wire.Spec{Name: "CreateCustomerGateway", Resource: "+customer-gateway", Mutates: true}, a.createCustomerGateway)
 	wire.Check(r, "CreateCustomerGateway", resource.Parses(parseCustomerGateway))
-	wire.Handle(r, wire.Spec{Name: "DescribeCustomerGateways", Resource: "customer-gateway"}, a.describeCustomerGateways)
+	wire.Handle(r, wire.Spec{Name: "DescribeCustomerGateways"}, a.describeCustomerGateways)
 	wire.Handle(r, wire.Spec{Name: "DeleteCustomerGateway", Resource: "customer-gateway", Mutates: true}, a.deleteCustomerGateway)
 }
 
@@ -78,19 +91,19 @@ func (a *API) createCustomerGateway(c *action.Call, in *gen.CreateCustomerGatewa
 	if err != nil {
 		return nil, err
 	}
-	for old := range resource.OwnedRows(store.CustomerGateways)(c) {
+	for old := range resource.OwnedRows(store.CustomerGatewaysByAccount)(c) {
 		if old.Address == g.Address && old.ASN == g.ASN && old.DeviceName == g.DeviceName {
 			return &gen.CreateCustomerGatewayResult{CustomerGateway: toCustomerGateway(old)}, nil
 		}
 	}
-	if err := a.cloud.CheckQuota(c, quotaCustomerGateways, resource.CustomerGateways.Count(c), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaCustomerGateways, customerGateways.Count(c), 1); err != nil {
 		return nil, err
 	}
-	g.ID, g.Owned = ids.New(ids.CustomerGateway), c.Owner()
+	g.ID, g.Owned = ids.New(customerGateways.Kind.Prefix), c.Owner()
 	return &gen.CreateCustomerGatewayResult{CustomerGateway: toCustomerGateway(g)}, store.CustomerGateways.Put(c.Tx, g)
 }
 
-var customerGatewayListing = resource.CustomerGateways.Listing("DescribeCustomerGateways", wire.PageLimits{},
+var customerGatewayListing = customerGateways.Listing("DescribeCustomerGateways", wire.PageLimits{},
 	resource.Fields[*model.CustomerGateway]{
 		"bgp-asn":             func(g *model.CustomerGateway) []string { return resource.IntValue(g.ASN) },
 		"customer-gateway-id": func(g *model.CustomerGateway) []string { return resource.StringValue(g.ID) },
@@ -118,7 +131,7 @@ func toCustomerGateway(g *model.CustomerGateway) *gen.CustomerGateway {
 }
 
 func (a *API) deleteCustomerGateway(c *action.Call, in *gen.DeleteCustomerGatewayRequest) (*gen.DeleteCustomerGatewayResult, error) {
-	g, err := resource.CustomerGateways.Require(c, *in.CustomerGatewayId)
+	g, err := customerGateways.Require(c, *in.CustomerGatewayId)
 	if err != nil {
 		return nil, err
 	}

@@ -30,63 +30,63 @@ var describes = map[string]struct {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.Vpcs, func(x *gen.Vpc) *string { return x.VpcId }), out.NextToken, nil
-	}, resource.VPCKind, 1000},
+	}, resource.VPCs.Kind, 1000},
 	"DescribeSubnets": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeSubnets, &gen.DescribeSubnetsRequest{SubnetIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.Subnets, func(x *gen.Subnet) *string { return x.SubnetId }), out.NextToken, nil
-	}, resource.SubnetKind, 1000},
+	}, resource.Subnets.Kind, 1000},
 	"DescribeRouteTables": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeRouteTables, &gen.DescribeRouteTablesRequest{RouteTableIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.RouteTables, func(x *gen.RouteTable) *string { return x.RouteTableId }), out.NextToken, nil
-	}, resource.RouteTableKind, 100},
+	}, resource.RouteTables.Kind, 100},
 	"DescribeInternetGateways": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeInternetGateways, &gen.DescribeInternetGatewaysRequest{InternetGatewayIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.InternetGateways, func(x *gen.InternetGateway) *string { return x.InternetGatewayId }), out.NextToken, nil
-	}, resource.InternetGatewayKind, 1000},
+	}, resource.InternetGateways.Kind, 1000},
 	"DescribeNetworkInterfaces": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeNetworkInterfaces, &gen.DescribeNetworkInterfacesRequest{NetworkInterfaceIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.NetworkInterfaces, func(x *gen.NetworkInterface) *string { return x.NetworkInterfaceId }), out.NextToken, nil
-	}, resource.InterfaceKind, 1000},
+	}, resource.Interfaces.Kind, 1000},
 	"DescribeNetworkAcls": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeNetworkAcls, &gen.DescribeNetworkAclsRequest{NetworkAclIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.NetworkAcls, func(x *gen.NetworkAcl) *string { return x.NetworkAclId }), out.NextToken, nil
-	}, resource.NetworkACLKind, 1000},
+	}, resource.NetworkACLs.Kind, 1000},
 	"DescribeDhcpOptions": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeDhcpOptions, &gen.DescribeDhcpOptionsRequest{DhcpOptionsIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.DhcpOptions, func(x *gen.DhcpOptions) *string { return x.DhcpOptionsId }), out.NextToken, nil
-	}, resource.DHCPOptionsKind, 1000},
+	}, resource.DHCPOptions.Kind, 1000},
 	"DescribeSecurityGroups": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeSecurityGroups, &gen.DescribeSecurityGroupsRequest{GroupIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.SecurityGroups, func(x *gen.SecurityGroup) *string { return x.GroupId }), out.NextToken, nil
-	}, resource.SecurityGroupKind, 1000},
+	}, resource.SecurityGroups.Kind, 1000},
 	"DescribeSecurityGroupRules": {func(w *world, ids []string, f []*gen.Filter, max *int64, token *string) ([]string, *string, error) {
 		out, err := ec2test.Look(w, w.api.describeSecurityGroupRules, &gen.DescribeSecurityGroupRulesRequest{SecurityGroupRuleIds: ids, Filters: f, MaxResults: max, NextToken: token})
 		if err != nil {
 			return nil, nil, err
 		}
 		return ec2test.IDs(out.SecurityGroupRules, func(x *gen.SecurityGroupRule) *string { return x.SecurityGroupRuleId }), out.NextToken, nil
-	}, resource.SecurityRuleKind, 1000},
+	}, resource.SecurityRules.Kind, 1000},
 }
 
 func TestDescribeByID(t *testing.T) {

@@ -17,8 +17,7 @@ import (
 )
 
 func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "dhcp-options", Mutates: true} }
-	create := spec("CreateDhcpOptions")
+	create := wire.Spec{Name: "CreateDhcpOptions", Resource: "+dhcp-options", Mutates: true}
 	create.Partial = "ipv6-address-preferred-lease-time is not supported"
 	wire.Handle(r, create, a.createDhcpOptions)
 	wire.Check(r, "CreateDhcpOptions", func(in *gen.CreateDhcpOptionsRequest) error {
@@ -27,8 +26,8 @@ func (a *API) registerDHCPChanges(r *wire.Registry[*action.Call]) {
 		}
 		return resource.CheckTagSpecs(in.TagSpecifications, "dhcp-options")
 	})
-	wire.Handle(r, spec("DeleteDhcpOptions"), a.deleteDhcpOptions)
-	wire.Handle(r, spec("AssociateDhcpOptions"), a.associateDhcpOptions)
+	wire.Handle(r, wire.Spec{Name: "DeleteDhcpOptions", Resource: "dhcp-options", Mutates: true}, a.deleteDhcpOptions)
+	wire.Handle(r, wire.Spec{Name: "AssociateDhcpOptions", Resource: "dhcp-options vpc", Mutates: true}, a.associateDhcpOptions)
 }
 
 // noDHCPOptions is what a VPC has instead of a set.
@@ -154,7 +153,7 @@ func (a *API) deleteDhcpOptions(c *action.Call, in *gen.DeleteDhcpOptionsRequest
 	if err != nil {
 		return nil, err
 	}
-	for v := range store.VPCs.By(c, "account", c.Account) {
+	for v := range store.VPCsByAccount.All(c, c.Account) {
 		if v.DHCPOptions == d.ID {
 			return nil, apierr.New("DependencyViolation", "The dhcpOptions '%s' has dependencies and cannot be deleted.", d.ID)
 		}

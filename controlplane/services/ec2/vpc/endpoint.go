@@ -16,14 +16,14 @@ import (
 
 func (a *API) registerEndpoints(r *wire.Registry[*action.Call]) {
 	const endpoint = "vpc-endpoint"
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServices", Resource: endpoint}, a.describeVpcEndpointServices)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpoints", Resource: endpoint}, a.describeVpcEndpoints)
-	wire.Handle(r, wire.Spec{Name: "CreateVpcEndpoint", Resource: endpoint, Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServices"}, a.describeVpcEndpointServices)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpoints"}, a.describeVpcEndpoints)
+	wire.Handle(r, wire.Spec{Name: "CreateVpcEndpoint", Resource: "+vpc-endpoint vpc route-table subnet security-group", Mutates: true,
 		Partial: "for Mica's services and endpoint services; gateway endpoints for DynamoDB are only stored"}, a.createVpcEndpoint)
 	wire.Check(r, "CreateVpcEndpoint", checkCreateEndpoint)
-	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpoint", Resource: endpoint, Mutates: true}, a.modifyVpcEndpoint)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpoint", Resource: "vpc-endpoint route-table subnet security-group", Mutates: true}, a.modifyVpcEndpoint)
 	wire.Check(r, "ModifyVpcEndpoint", checkModifyEndpoint)
-	wire.Handle(r, wire.Spec{Name: "DeleteVpcEndpoints", Resource: endpoint, Mutates: true}, a.deleteVpcEndpoints)
+	wire.Handle(r, wire.Spec{Name: "DeleteVpcEndpoints", Resource: "vpc-endpoint", Mutates: true}, a.deleteVpcEndpoints)
 	a.registerPrivateLink(r)
 }
 
@@ -65,7 +65,7 @@ func endpointState(r store.Reader, e *model.VPCEndpoint) string {
 		return "pendingAcceptance"
 	case e.Acceptance == model.AcceptanceRejected:
 		return "rejected"
-	case slices.ContainsFunc(lifecycle.EndpointNodes(r, e.ID), func(n *model.NATGateway) bool { return n.State == model.NATPending }):
+	case slices.ContainsFunc(lifecycle.EndpointNodes(r, e.ID), func(n *model.NetworkNode) bool { return n.State == model.NATPending }):
 		return "pending"
 	}
 	return "available"
@@ -74,7 +74,7 @@ func endpointState(r store.Reader, e *model.VPCEndpoint) string {
 // endpointTables returns the route tables that have a route to a gateway endpoint.
 func endpointTables(r store.Reader, e *model.VPCEndpoint) []string {
 	out := []string{}
-	for t := range store.RouteTables.By(r, "vpc", e.VPC) {
+	for t := range store.RouteTablesByVPC.All(r, e.VPC) {
 		if slices.ContainsFunc(t.Routes, func(x model.Route) bool { return x.Target == e.ID }) {
 			out = append(out, t.ID)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/iam/policy"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -67,7 +68,7 @@ func checkCreateEndpoint(in *gen.CreateVpcEndpointRequest) error {
 }
 
 func (a *API) createVpcEndpoint(c *action.Call, in *gen.CreateVpcEndpointRequest) (*gen.CreateVpcEndpointResult, error) {
-	if !c.Knows(9) {
+	if !c.Knows(schema.VPCEndpoints) {
 		return nil, store.ErrUpgrading
 	}
 	if err := checkCreateEndpoint(in); err != nil {
@@ -117,9 +118,9 @@ func (a *API) createVpcEndpoint(c *action.Call, in *gen.CreateVpcEndpointRequest
 func (a *API) checkEndpointQuota(c *action.Call, e *model.VPCEndpoint) error {
 	sameType := func(other *model.VPCEndpoint) bool { return other.Gateway == e.Gateway }
 	if e.Gateway {
-		return a.cloud.CheckQuota(c, quotaGatewayEndpoints, resource.Count(resource.OwnedRows(store.VPCEndpoints)(c), sameType), 1)
+		return a.cloud.CheckQuota(c, quotaGatewayEndpoints, resource.Count(resource.OwnedRows(store.VPCEndpointsByAccount)(c), sameType), 1)
 	}
-	return a.cloud.CheckQuota(c, quotaInterfaceEndpoints, resource.Count(store.VPCEndpoints.By(c, "vpc", e.VPC), sameType), 1)
+	return a.cloud.CheckQuota(c, quotaInterfaceEndpoints, resource.Count(store.VPCEndpointsByVPC.All(c, e.VPC), sameType), 1)
 }
 
 // checkPrivateDNS returns an error if an endpoint has private DNS, but cannot have its service's name in its VPC.
@@ -133,7 +134,7 @@ func checkPrivateDNS(r store.Reader, e *model.VPCEndpoint) error {
 	if v := store.VPCs.Get(r, e.VPC); !v.DNSSupport || !v.DNSHostnames {
 		return apierr.New("InvalidParameter", "Private DNS requires the attributes enableDnsSupport and enableDnsHostnames of %s to be true.", e.VPC)
 	}
-	for other := range store.VPCEndpoints.By(r, "vpc", e.VPC) {
+	for other := range store.VPCEndpointsByVPC.All(r, e.VPC) {
 		if other.ID != e.ID && other.Service == e.Service && other.PrivateDNS && !other.Deleting {
 			return apierr.New("InvalidParameter", "Private DNS cannot be enabled, because %s already has the name %s in %s.",
 				other.ID, model.EndpointServiceNamed(e.Service).PrivateDNSName(e.Region), e.VPC)
@@ -177,7 +178,7 @@ func (a *API) modifyVpcEndpoint(c *action.Call, in *gen.ModifyVpcEndpointRequest
 	if parts.tables, err = changeParts(&e, endpointTables(c, &e), in.AddRouteTableIds, in.RemoveRouteTableIds); err != nil {
 		return nil, err
 	}
-	subnets := kit.Map(lifecycle.EndpointNodes(c, e.ID), func(n *model.NATGateway) string { return n.Subnet })
+	subnets := kit.Map(lifecycle.EndpointNodes(c, e.ID), func(n *model.NetworkNode) string { return n.Subnet })
 	if parts.subnets, err = changeParts(&e, subnets, in.AddSubnetIds, in.RemoveSubnetIds); err != nil {
 		return nil, err
 	}
@@ -344,7 +345,7 @@ func addEndpointNode(c *action.Call, e *model.VPCEndpoint, s *model.Subnet, at n
 	}
 	eni := *created
 	eni.Kind = model.KindVPCEndpoint
-	n := &model.NATGateway{
+	n := &model.NetworkNode{
 		ID: ids.New(ids.EndpointNode), Owned: e.Owned, Endpoint: e.ID, VPC: e.VPC, Subnet: s.ID, Interface: eni.ID, PrivateIP: eni.PrivateIP,
 		State: model.NATPending, Created: c.Now(),
 	}
@@ -358,7 +359,7 @@ func (a *API) deleteVpcEndpoints(c *action.Call, in *gen.DeleteVpcEndpointsReque
 	if len(in.VpcEndpointIds) > maxEndpointsDeleted {
 		return nil, apierr.New("InvalidParameterValue", "A request can delete at most %d VPC endpoints.", maxEndpointsDeleted)
 	}
-	if err := resource.VPCEndpointKind.Check(in.VpcEndpointIds...); err != nil {
+	if err := resource.VPCEndpoints.Kind.Check(in.VpcEndpointIds...); err != nil {
 		return nil, err
 	}
 	out := &gen.DeleteVpcEndpointsResult{Unsuccessful: []*gen.UnsuccessfulItem{}}

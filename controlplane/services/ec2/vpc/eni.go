@@ -21,7 +21,7 @@ import (
 )
 
 func (a *API) registerInterfaces(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInterfaces", Resource: "network-interface"}, a.describeNetworkInterfaces)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInterfaces"}, a.describeNetworkInterfaces)
 	a.registerInterfaceChanges(r)
 	a.registerInterfaceAttributes(r)
 	a.registerInterfaceAddresses(r)
@@ -109,7 +109,7 @@ func heldAddresses(r store.Reader, i *model.Interface) []heldAddress {
 			continue
 		}
 		out[k].domain = store.CloudDomain(r)
-		if e := store.ElasticIPs.First(r, "public", out[k].public.String()); e != nil {
+		if e := store.ElasticIPsByPublic.First(r, out[k].public.String()); e != nil {
 			out[k].elastic = *e
 		}
 	}
@@ -167,7 +167,7 @@ func ofAttachment(of func(*gen.NetworkInterfaceAttachment) []string) func(Interf
 }
 
 func natGatewayOf(i InterfaceRow) (out []string) {
-	for g := range store.NATGateways.By(i.Reader, "interface", i.Row.ID) {
+	for g := range store.NATGatewaysByInterface.All(i.Reader, i.Row.ID) {
 		out = append(out, g.ID)
 	}
 	return out
@@ -374,7 +374,7 @@ func CreateInterface(tx *store.Tx, owner model.Owned, s InterfaceSpec) (*model.I
 		return nil, err
 	}
 	id := s.ID
-	for id == "" || s.ID == "" && store.Interfaces.First(tx, "mac", store.Key(s.Subnet.VPC, macOf(id))) != nil {
+	for id == "" || s.ID == "" && store.InterfacesByMAC.First(tx, store.Key(s.Subnet.VPC, macOf(id))) != nil {
 		id = ids.Beside(ids.Interface, s.Instance) // the MAC is 40 bits of its digest: another id if it is taken
 	}
 	i := &model.Interface{

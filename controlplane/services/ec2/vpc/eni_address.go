@@ -193,7 +193,7 @@ func (a *API) assignPrivateIPAddresses(c *action.Call, in *gen.AssignPrivateIpAd
 	var free []netip.Addr
 	moved := map[netip.Addr]model.PrivateAddress{}
 	for _, w := range wanted {
-		holder := store.Interfaces.First(c, "address", store.Key(i.Subnet, w.String()))
+		holder := store.InterfacesByAddress.First(c, store.Key(i.Subnet, w.String()))
 		switch {
 		case holder == nil:
 			free = append(free, w)
@@ -248,7 +248,7 @@ func takeAddress(c *action.Call, holder *model.Interface, a netip.Addr, to strin
 		return model.PrivateAddress{}, primaryAddress(a, holder.ID)
 	}
 	taken := holder.Secondary[k]
-	for e := range store.ElasticIPs.By(c, "interface", holder.ID) {
+	for e := range store.ElasticIPsByInterface.All(c, holder.ID) {
 		if e.PrivateIP == a {
 			next := *e
 			next.Interface = to

@@ -14,9 +14,9 @@ import (
 )
 
 func (a *API) registerInterfaceAttributes(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "ModifyNetworkInterfaceAttribute", Resource: "network-interface", Mutates: true}, a.modifyNetworkInterfaceAttribute)
+	wire.Handle(r, wire.Spec{Name: "ModifyNetworkInterfaceAttribute", Resource: "network-interface security-group instance subnet", Mutates: true}, a.modifyNetworkInterfaceAttribute)
 	wire.Check(r, "ModifyNetworkInterfaceAttribute", checkModifyInterface)
-	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInterfaceAttribute", Resource: "network-interface"}, a.describeNetworkInterfaceAttribute)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInterfaceAttribute"}, a.describeNetworkInterfaceAttribute)
 	wire.Check(r, "DescribeNetworkInterfaceAttribute", func(in *gen.DescribeNetworkInterfaceAttributeRequest) error {
 		if in.Attribute == nil {
 			return resource.MissingParameter("attribute")

@@ -18,15 +18,12 @@ import (
 )
 
 func (a *API) registerInterfaceChanges(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec {
-		return wire.Spec{Name: name, Resource: "network-interface", Mutates: true}
-	}
-	wire.Handle(r, spec("CreateNetworkInterface"), a.createNetworkInterface)
+	wire.Handle(r, wire.Spec{Name: "CreateNetworkInterface", Resource: "+network-interface subnet security-group", Mutates: true}, a.createNetworkInterface)
 	wire.Check(r, "CreateNetworkInterface", checkCreateNetworkInterface)
-	wire.Handle(r, spec("AttachNetworkInterface"), a.attachNetworkInterface)
+	wire.Handle(r, wire.Spec{Name: "AttachNetworkInterface", Resource: "network-interface instance", Mutates: true}, a.attachNetworkInterface)
 	wire.Check(r, "AttachNetworkInterface", checkAttachNetworkInterface)
-	wire.Handle(r, spec("DetachNetworkInterface"), a.detachNetworkInterface)
-	wire.Handle(r, spec("DeleteNetworkInterface"), a.deleteNetworkInterface)
+	wire.Handle(r, wire.Spec{Name: "DetachNetworkInterface", Resource: "network-interface instance", Mutates: true}, a.detachNetworkInterface)
+	wire.Handle(r, wire.Spec{Name: "DeleteNetworkInterface", Resource: "network-interface", Mutates: true}, a.deleteNetworkInterface)
 }
 
 func checkCreateNetworkInterface(in *gen.CreateNetworkInterfaceRequest) error {
@@ -234,7 +231,7 @@ func attachedBy(c *action.Call, attachment string) (*model.Interface, error) {
 	if !ids.Valid(ids.Attachment, attachment) && !ids.Valid(serviceAttachment, attachment) {
 		return nil, apierr.New("InvalidNetworkInterfaceAttachmentId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(attachment), ids.Attachment)
 	}
-	for i := range resource.OwnedRows(store.Interfaces)(c) {
+	for i := range resource.OwnedRows(store.InterfacesByAccount)(c) {
 		if t := toAttachment(i); t != nil && ptr.Val(t.AttachmentId) == attachment {
 			return i, nil
 		}

@@ -147,7 +147,7 @@ func ipv6Error(err error) error {
 
 // checkHostsCarryIPv6 returns an error if an instance runs on a host, or is migrating to one, that would ignore IPv6 addresses.
 func checkHostsCarryIPv6(r store.Reader, instance string) error {
-	for b := range store.Boots.By(r, "instance", instance) {
+	for b := range store.BootsByInstance.All(r, instance) {
 		if b.Phase < model.PhaseEnded && !slices.Contains(ptr.Val(store.Hosts.Get(r, b.Host)).Features, model.FeatureIPv6) {
 			return apierr.New("Unsupported", "The requested configuration is currently not supported: the host of instance '%s' does not "+
 				"support IPv6. Stop the instance first, or ask the operator to migrate the instance or to upgrade the host.", instance)

@@ -34,7 +34,7 @@ func chosenMAC(r store.Reader, owner model.Owned, subnet *model.Subnet, tags mod
 	case mac[0] == routerMACPrefix || mac[0] == tapMACPrefix:
 		return invalid("Addresses that begin with 06 or fe are reserved.")
 	}
-	taken := func(vpc string) bool { return store.Interfaces.First(r, "mac", store.Key(vpc, mac.String())) != nil }
+	taken := func(vpc string) bool { return store.InterfacesByMAC.First(r, store.Key(vpc, mac.String())) != nil }
 	if taken(subnet.VPC) {
 		return invalid("Another network interface in the VPC has this address. " +
 			"A launch applies the tag to all of its new interfaces, so create the interface first if there are several.")

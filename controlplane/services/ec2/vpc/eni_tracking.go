@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -38,7 +39,7 @@ func setTracking(tx *store.Tx, i *model.Interface, in *gen.ConnectionTrackingSpe
 		UDPStream:      cmp.Or(ptr.Val(s.UdpStreamTimeout), i.Tracking.UDPStream),
 		UDP:            cmp.Or(ptr.Val(s.UdpTimeout), i.Tracking.UDP),
 	}
-	if i.Tracking != (model.ConnectionTracking{}) && !tx.Knows(9) {
+	if i.Tracking != (model.ConnectionTracking{}) && !tx.Knows(schema.ConnectionTracking) {
 		return store.ErrUpgrading
 	}
 	return nil

@@ -21,14 +21,14 @@ import (
 )
 
 func (a *API) registerFlowLogs(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateFlowLogs", Resource: "vpc-flow-log", Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "CreateFlowLogs", Resource: "+vpc-flow-log vpc subnet network-interface natgateway", Mutates: true,
 		Partial: "no Firehose destinations or transit gateways"}, a.createFlowLogs)
 	wire.Check(r, "CreateFlowLogs", func(in *gen.CreateFlowLogsRequest) error {
 		_, err := parseFlowLog(in, "")
 		return err
 	})
 	wire.Handle(r, wire.Spec{Name: "DeleteFlowLogs", Resource: "vpc-flow-log", Mutates: true}, a.deleteFlowLogs)
-	wire.Handle(r, wire.Spec{Name: "DescribeFlowLogs", Resource: "vpc-flow-log"}, a.describeFlowLogs)
+	wire.Handle(r, wire.Spec{Name: "DescribeFlowLogs"}, a.describeFlowLogs)
 }
 
 // The types of destinations that flow logs have.
@@ -227,7 +227,7 @@ func (a *API) mayLog(c *action.Call, kind, id string, f model.FlowLog) (err erro
 		return err
 	}
 	have := 0
-	for other := range store.FlowLogs.By(c, "resource", id) {
+	for other := range store.FlowLogsByResource.All(c, id) {
 		if have++; other.Traffic == f.Traffic && other.Destination == f.Destination && other.Files == f.Files {
 			return apierr.New("FlowLogAlreadyExists", "Error. There is an existing Flow Log with the same configuration and log destination.")
 		}
@@ -244,7 +244,7 @@ func (a *API) deleteFlowLogs(c *action.Call, in *gen.DeleteFlowLogsRequest) (*ge
 	if len(in.FlowLogIds) == 0 {
 		return nil, resource.MissingParameter("FlowLogIds")
 	}
-	if err := resource.FlowLogKind.Check(in.FlowLogIds...); err != nil {
+	if err := resource.FlowLogs.Kind.Check(in.FlowLogIds...); err != nil {
 		return nil, err
 	}
 	out := &gen.DeleteFlowLogsResult{Unsuccessful: []*gen.UnsuccessfulItem{}}

@@ -16,8 +16,8 @@ import (
 
 func (a *API) registerGroupReferences(r *wire.Registry[*action.Call]) {
 	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroupReferences", Resource: "security-group"}, a.describeSecurityGroupReferences)
-	wire.Handle(r, wire.Spec{Name: "DescribeStaleSecurityGroups", Resource: "security-group"}, a.describeStaleSecurityGroups)
-	wire.Handle(r, wire.Spec{Name: "GetSecurityGroupsForVpc", Resource: "security-group"}, a.getSecurityGroupsForVpc)
+	wire.Handle(r, wire.Spec{Name: "DescribeStaleSecurityGroups"}, a.describeStaleSecurityGroups)
+	wire.Handle(r, wire.Spec{Name: "GetSecurityGroupsForVpc", Resource: "vpc"}, a.getSecurityGroupsForVpc)
 }
 
 // describeSecurityGroupReferences shows in which peered VPCs rules name the caller's groups.
@@ -29,7 +29,7 @@ func (a *API) describeSecurityGroupReferences(c *action.Call, in *gen.DescribeSe
 	}
 	for _, g := range groups {
 		seen := map[string]bool{}
-		for rule := range store.SecurityRules.By(c, "source", g.Row.ID) {
+		for rule := range store.SecurityRulesBySource.All(c, g.Row.ID) {
 			in := store.SecurityGroups.Get(c, rule.Group)
 			if in == nil || in.VPC == g.Row.VPC || seen[in.VPC] {
 				continue
@@ -77,9 +77,9 @@ func (a *API) describeStaleSecurityGroups(c *action.Call, in *gen.DescribeStaleS
 		return nil, err
 	}
 	isStale := func(g *model.SecurityGroup) bool {
-		return resource.Count(store.SecurityRules.By(c, "group", g.ID), func(rule *model.SecurityRule) bool { return stale(c, g, rule) }) > 0
+		return resource.Count(store.SecurityRulesByGroup.All(c, g.ID), func(rule *model.SecurityRule) bool { return stale(c, g, rule) }) > 0
 	}
-	rows, next := wire.Take(page, store.SecurityGroups.By(c, "vpc", vpc.ID), func(g *model.SecurityGroup) string { return g.ID }, isStale)
+	rows, next := wire.Take(page, store.SecurityGroupsByVPC.All(c, vpc.ID), func(g *model.SecurityGroup) string { return g.ID }, isStale)
 	to := func(g *model.SecurityGroup) *gen.StaleSecurityGroup {
 		return &gen.StaleSecurityGroup{
 			GroupId: &g.ID, GroupName: &g.Name, Description: &g.Description, VpcId: &g.VPC,
@@ -114,7 +114,7 @@ func (a *API) getSecurityGroupsForVpc(c *action.Call, in *gen.GetSecurityGroupsF
 	if err != nil {
 		return nil, err
 	}
-	rows, next := wire.Take(page, store.SecurityGroups.By(c, "vpc", vpc.ID), func(g *model.SecurityGroup) string { return g.ID }, match)
+	rows, next := wire.Take(page, store.SecurityGroupsByVPC.All(c, vpc.ID), func(g *model.SecurityGroup) string { return g.ID }, match)
 	to := func(g *model.SecurityGroup) *gen.SecurityGroupForVpc {
 		return &gen.SecurityGroupForVpc{
 			GroupId: &g.ID, GroupName: &g.Name, Description: &g.Description, OwnerId: &g.Account, PrimaryVpcId: &g.VPC, Tags: resource.TagsOrEmpty(g.Tags),

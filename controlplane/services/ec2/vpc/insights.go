@@ -21,23 +21,18 @@ import (
 )
 
 func (a *API) registerInsights(r *wire.Registry[*action.Call]) {
-	path := func(name string, mutates bool) wire.Spec {
-		return wire.Spec{Name: name, Resource: "network-insights-path", Mutates: mutates}
-	}
-	analysis := func(name string, mutates bool) wire.Spec {
-		return wire.Spec{Name: name, Resource: "network-insights-analysis", Mutates: mutates}
-	}
-	create, start := path("CreateNetworkInsightsPath", true), analysis("StartNetworkInsightsAnalysis", true)
+	create := wire.Spec{Name: "CreateNetworkInsightsPath", Resource: "+network-insights-path instance internet-gateway network-interface vpc-peering-connection", Mutates: true}
+	start := wire.Spec{Name: "StartNetworkInsightsAnalysis", Resource: "+network-insights-analysis network-insights-path", Mutates: true}
 	create.Partial = "only between instances, network interfaces and internet gateways"
 	start.Partial = "no intermediate components, no additional accounts"
 	wire.Handle(r, create, a.createNetworkInsightsPath)
 	wire.Check(r, "CreateNetworkInsightsPath", resource.Parses(parseInsightsPath))
-	wire.Handle(r, path("DeleteNetworkInsightsPath", true), a.deleteNetworkInsightsPath)
-	wire.Handle(r, path("DescribeNetworkInsightsPaths", false), a.describeNetworkInsightsPaths)
+	wire.Handle(r, wire.Spec{Name: "DeleteNetworkInsightsPath", Resource: "network-insights-path", Mutates: true}, a.deleteNetworkInsightsPath)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInsightsPaths"}, a.describeNetworkInsightsPaths)
 	wire.Handle(r, start, a.startNetworkInsightsAnalysis)
 	wire.Check(r, "StartNetworkInsightsAnalysis", checkStartAnalysis)
-	wire.Handle(r, analysis("DeleteNetworkInsightsAnalysis", true), a.deleteNetworkInsightsAnalysis)
-	wire.Handle(r, analysis("DescribeNetworkInsightsAnalyses", false), a.describeNetworkInsightsAnalyses)
+	wire.Handle(r, wire.Spec{Name: "DeleteNetworkInsightsAnalysis", Resource: "network-insights-analysis", Mutates: true}, a.deleteNetworkInsightsAnalysis)
+	wire.Handle(r, wire.Spec{Name: "DescribeNetworkInsightsAnalyses"}, a.describeNetworkInsightsAnalyses)
 }
 
 // insightsEnd is the id that a request names as an end of a path, by id or by ARN.
@@ -46,7 +41,7 @@ func insightsEnd(parameter, s string) (string, error) {
 	if arn.Is(s) {
 		id = s[strings.LastIndexByte(s, '/')+1:]
 	}
-	for _, k := range []resource.IDKind{resource.InstanceKind, resource.InterfaceKind, resource.InternetGatewayKind} {
+	for _, k := range []resource.IDKind{resource.Instances.Kind, resource.Interfaces.Kind, resource.InternetGateways.Kind} {
 		if strings.HasPrefix(id, k.Prefix+"-") {
 			return id, k.Check(id)
 		}
@@ -161,7 +156,7 @@ func (a *API) deleteNetworkInsightsPath(c *action.Call, in *gen.DeleteNetworkIns
 	if err != nil {
 		return nil, err
 	}
-	if store.InsightsAnalyses.Has(c, "path", p.ID) {
+	if store.InsightsAnalysesByPath.Has(c, p.ID) {
 		return nil, apierr.New("AnalysisExistsForNetworkInsightsPath", "The network insights path '%s' has analyses. Delete them first.", p.ID)
 	}
 	return &gen.DeleteNetworkInsightsPathResult{NetworkInsightsPathId: &p.ID}, store.InsightsPaths.Delete(c.Tx, p.ID)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -33,7 +34,7 @@ func checkPathFamily(c *action.Call, p *model.InsightsPath) error {
 	switch ipv4, ipv6 := pathFamilies(p); {
 	case ipv4 && ipv6:
 		return apierr.New("InvalidParameterCombination", "The addresses of a path must be all IPv4 or all IPv6.")
-	case ipv6 && !c.Knows(11):
+	case ipv6 && !c.Knows(schema.IPv6):
 		return store.ErrUpgrading
 	}
 	return nil

@@ -13,20 +13,20 @@ import (
 )
 
 func (a *API) registerGateways(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeInternetGateways", Resource: "internet-gateway"}, a.describeInternetGateways)
-	wire.Handle(r, wire.Spec{Name: "CreateInternetGateway", Resource: "internet-gateway", Mutates: true}, a.createInternetGateway)
+	wire.Handle(r, wire.Spec{Name: "DescribeInternetGateways"}, a.describeInternetGateways)
+	wire.Handle(r, wire.Spec{Name: "CreateInternetGateway", Resource: "+internet-gateway", Mutates: true}, a.createInternetGateway)
 	wire.Check(r, "CreateInternetGateway", func(in *gen.CreateInternetGatewayRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, "internet-gateway")
 	})
-	wire.Handle(r, wire.Spec{Name: "AttachInternetGateway", Resource: "internet-gateway", Mutates: true}, a.attachInternetGateway)
-	wire.Handle(r, wire.Spec{Name: "DetachInternetGateway", Resource: "internet-gateway", Mutates: true}, a.detachInternetGateway)
+	wire.Handle(r, wire.Spec{Name: "AttachInternetGateway", Resource: "internet-gateway vpc", Mutates: true}, a.attachInternetGateway)
+	wire.Handle(r, wire.Spec{Name: "DetachInternetGateway", Resource: "internet-gateway vpc", Mutates: true}, a.detachInternetGateway)
 	wire.Handle(r, wire.Spec{Name: "DeleteInternetGateway", Resource: "internet-gateway", Mutates: true}, a.deleteInternetGateway)
 
-	wire.Handle(r, wire.Spec{Name: "CreateEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true}, a.createEgressOnlyGateway)
+	wire.Handle(r, wire.Spec{Name: "CreateEgressOnlyInternetGateway", Resource: "+egress-only-internet-gateway vpc", Mutates: true}, a.createEgressOnlyGateway)
 	wire.Check(r, "CreateEgressOnlyInternetGateway", func(in *gen.CreateEgressOnlyInternetGatewayRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, "egress-only-internet-gateway")
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeEgressOnlyInternetGateways", Resource: "egress-only-internet-gateway"}, a.describeEgressOnlyGateways)
+	wire.Handle(r, wire.Spec{Name: "DescribeEgressOnlyInternetGateways"}, a.describeEgressOnlyGateways)
 	wire.Handle(r, wire.Spec{Name: "DeleteEgressOnlyInternetGateway", Resource: "egress-only-internet-gateway", Mutates: true}, a.deleteEgressOnlyGateway)
 }
 
@@ -60,7 +60,7 @@ func (a *API) attachInternetGateway(c *action.Call, in *gen.AttachInternetGatewa
 
 // gatewayOf returns the internet gateway of a VPC, or nil.
 func gatewayOf(r store.Reader, vpc string) *model.InternetGateway {
-	return store.InternetGateways.First(r, "vpc", vpc)
+	return store.InternetGatewaysByVPC.First(r, vpc)
 }
 
 func gatewayAndVPC(c *action.Call, gateway, vpc string) (*model.InternetGateway, *model.VPC, error) {
@@ -80,7 +80,7 @@ func (a *API) detachInternetGateway(c *action.Call, in *gen.DetachInternetGatewa
 	if g.VPC != v.ID {
 		return nil, apierr.New("Gateway.NotAttached", "resource %s is not attached to network %s", g.ID, v.ID)
 	}
-	for i := range store.Interfaces.By(c, "vpc", v.ID) {
+	for i := range store.InterfacesByVPC.All(c, v.ID) {
 		if len(i.PublicIPs()) > 0 {
 			return nil, apierr.New("DependencyViolation", "Network %s has some mapped public address(es). Please unmap those public address(es) before detaching the gateway.", v.ID)
 		}

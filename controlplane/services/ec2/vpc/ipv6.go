@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -24,7 +25,7 @@ func parseIPv6CIDR(s string) (netip.Prefix, error) {
 
 // checkIPv6Storable refuses a rule, entry or route for IPv6 while older servers would misread it.
 func checkIPv6Storable(c *action.Call, row interface{ IPv6Only() bool }) error {
-	if row.IPv6Only() && !c.Knows(9) {
+	if row.IPv6Only() && !c.Knows(schema.IPv6Rules) {
 		return store.ErrUpgrading
 	}
 	return nil

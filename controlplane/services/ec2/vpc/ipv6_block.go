@@ -9,6 +9,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -58,7 +59,7 @@ func (q ipv6BlockRequest) check() error {
 // addIPv6Block gives a VPC another IPv6 block, with its local routes, and returns the changed VPC.
 func (a *API) addIPv6Block(c *action.Call, v *model.VPC, q ipv6BlockRequest) (*model.VPC, error) {
 	switch {
-	case !c.Knows(11):
+	case !c.Knows(schema.IPv6):
 		return nil, store.ErrUpgrading
 	case ptr.Or(q.borderGroup, c.Region) != c.Region:
 		return nil, apierr.New("InvalidParameterValue", "Value (%s) for parameter ipv6CidrBlockNetworkBorderGroup is invalid. "+
@@ -90,7 +91,7 @@ const defaultACLEntry, defaultIPv6ACLEntry = 100, 101
 // extendDefaultRules adds ::/0 to the outbound rules of security groups, and to the default network ACL, unless the user
 // has changed them (Amazon VPC user guide, "Add IPv6 support for your VPC").
 func extendDefaultRules(tx *store.Tx, vpc string) error {
-	for g := range store.SecurityGroups.By(tx, "vpc", vpc) {
+	for g := range store.SecurityGroupsByVPC.All(tx, vpc) {
 		if out := rulesOf(tx, g.ID, true); len(out) != 1 || out[0].Protocol != protoAll || out[0].CIDR != anywhere {
 			continue
 		}
@@ -101,7 +102,7 @@ func extendDefaultRules(tx *store.Tx, vpc string) error {
 	changed := func(e model.ACLEntry) bool {
 		return e.Number != defaultACLEntry || !e.Allow || e.Protocol != protoAll || e.CIDR != anywhere
 	}
-	for acl := range store.NetworkACLs.By(tx, "vpc", vpc) {
+	for acl := range store.NetworkACLsByVPC.All(tx, vpc) {
 		next := *acl
 		if next.Entries = ownEntries(acl); !acl.Default || len(next.Entries) != 2 || slices.ContainsFunc(next.Entries, changed) {
 			continue
@@ -133,7 +134,7 @@ func (a *API) associateVPCIPv6(c *action.Call, in *gen.AssociateVpcCidrBlockRequ
 // disassociateVPCIPv6 removes a VPC's IPv6 block number k and its local routes. Rules and other routes stay.
 func disassociateVPCIPv6(c *action.Call, v *model.VPC, k int) (*gen.DisassociateVpcCidrBlockResult, error) {
 	gone := v.IPv6Blocks[k]
-	for s := range store.Subnets.By(c, "vpc", v.ID) {
+	for s := range store.SubnetsByVPC.All(c, v.ID) {
 		if gone.CIDR.Overlaps(s.IPv6.CIDR) {
 			return nil, apierr.New("InvalidCidrBlock.InUse", "The vpc %s currently has a subnet %s within CIDR block %s", v.ID, s.ID, gone.CIDR)
 		}

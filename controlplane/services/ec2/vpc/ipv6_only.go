@@ -86,7 +86,7 @@ func primaryAddressFor(tx *store.Tx, s InterfaceSpec) (none netip.Addr, err erro
 var linkLocalCount = subnetSize(model.LinkLocalGuests) - reservedFirst - reservedLast
 
 func ipv6OnlySubnets(r store.Reader, vpc string) []*model.Subnet {
-	return slices.DeleteFunc(slices.Collect(store.Subnets.By(r, "vpc", vpc)), func(s *model.Subnet) bool { return !s.IPv6Only() })
+	return slices.DeleteFunc(slices.Collect(store.SubnetsByVPC.All(r, vpc)), func(s *model.Subnet) bool { return !s.IPv6Only() })
 }
 
 // pickLinkLocal returns a link-local address that is free in the whole VPC, because the services identify callers by it.
@@ -109,7 +109,7 @@ func AddressCapacity(r store.Reader, s *model.Subnet) int {
 	}
 	free := int(linkLocalCount)
 	for _, sibling := range ipv6OnlySubnets(r, s.VPC) {
-		free -= store.Interfaces.Count(r, "address", store.Key(sibling.ID, ""))
+		free -= store.InterfacesByAddress.Count(r, store.Key(sibling.ID, ""))
 	}
 	return free
 }

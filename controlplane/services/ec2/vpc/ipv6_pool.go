@@ -24,9 +24,9 @@ import (
 )
 
 func (a *API) registerIPv6Pools(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeIpv6Pools", Resource: "ipv6pool-ec2",
+	wire.Handle(r, wire.Spec{Name: "DescribeIpv6Pools",
 		Partial: "the only pool is the operator's --ipv6-pool, which cannot be tagged"}, a.describeIPv6Pools)
-	wire.Handle(r, wire.Spec{Name: "GetAssociatedIpv6PoolCidrs", Resource: "ipv6pool-ec2"}, a.getAssociatedIPv6PoolCIDRs)
+	wire.Handle(r, wire.Spec{Name: "GetAssociatedIpv6PoolCidrs"}, a.getAssociatedIPv6PoolCIDRs)
 }
 
 // allocateIPv6Block returns a /56 for a VPC that no VPC of the cluster has.
@@ -37,14 +37,14 @@ func (a *API) allocateIPv6Block(c *action.Call, v *model.VPC, q ipv6BlockRequest
 		}
 	}
 	var routed []netip.Prefix // the block's local route would collide with these, or they would break the rules of checkInside
-	for t := range store.RouteTables.By(c, "vpc", v.ID) {
+	for t := range store.RouteTablesByVPC.All(c, v.ID) {
 		for _, r := range t.Routes {
 			if r.IPv6Destination.Bits() >= model.IPv6VPCBits {
 				routed = append(routed, r.IPv6Destination)
 			}
 		}
 	}
-	free := func(p netip.Prefix) bool { return !store.VPCs.Has(c, "ipv6", p.String()) && !overlapsAny(routed, p) }
+	free := func(p netip.Prefix) bool { return !store.VPCsByIPv6.Has(c, p.String()) && !overlapsAny(routed, p) }
 	pool := a.deps.IPv6Pool
 	if !pool.IsValid() {
 		return uniqueLocalBlock(c.Tx, free)
@@ -144,7 +144,7 @@ func (a *API) getAssociatedIPv6PoolCIDRs(c *action.Call, in *gen.GetAssociatedIp
 		return nil, err
 	}
 	var all []*gen.Ipv6CidrAssociation
-	for v := range resource.OwnedRows(store.VPCs)(c) {
+	for v := range resource.OwnedRows(store.VPCsByAccount)(c) {
 		for _, block := range v.IPv6CIDRs() {
 			if encloses(pool, block) {
 				all = append(all, &gen.Ipv6CidrAssociation{AssociatedResource: &v.ID, Ipv6Cidr: prefixText(block)})

@@ -37,7 +37,7 @@ func newSubnetBlock(r store.Reader, v *model.VPC, cidr string) (model.IPv6Block,
 		return model.IPv6Block{}, apierr.New("InvalidSubnet.Range",
 			"The IPv6 CIDR '%s' is invalid. It must be a /%d in an IPv6 CIDR block of the VPC.", block, model.IPv6SubnetBits)
 	}
-	for s := range store.Subnets.By(r, "vpc", v.ID) {
+	for s := range store.SubnetsByVPC.All(r, v.ID) {
 		if s.IPv6.CIDR == block {
 			return model.IPv6Block{}, apierr.New("InvalidSubnet.Conflict", "The IPv6 CIDR '%s' conflicts with another subnet", block)
 		}
@@ -75,7 +75,7 @@ func associateSubnetBlock(c *action.Call, in *gen.AssociateSubnetCidrBlockReques
 
 // FindSubnetBlock returns the caller's subnet that has an IPv6 CIDR block association, or nil.
 func FindSubnetBlock(c *action.Call, association string) *model.Subnet {
-	for s := range resource.OwnedRows(store.Subnets)(c) {
+	for s := range resource.OwnedRows(store.SubnetsByAccount)(c) {
 		if s.DualStack() && s.IPv6.ID == association {
 			return s
 		}
@@ -96,7 +96,7 @@ func disassociateSubnetBlock(c *action.Call, in *gen.DisassociateSubnetCidrBlock
 	if user := ipv6UserOf(c, s); user != "" {
 		return nil, apierr.New("InvalidCidrBlock.InUse", "The IPv6 CIDR block %s of subnet %s is in use by %s.", s.IPv6.CIDR, s.ID, user)
 	}
-	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
+	for x := range store.CIDRReservationsBySubnet.All(c, s.ID) {
 		if !x.CIDR.Addr().Is6() {
 			continue
 		}
@@ -112,12 +112,12 @@ func disassociateSubnetBlock(c *action.Call, in *gen.DisassociateSubnetCidrBlock
 
 // ipv6UserOf names an interface or a load balancer that needs a subnet's IPv6 block, or returns "".
 func ipv6UserOf(r store.Reader, s *model.Subnet) string {
-	for i := range store.Interfaces.By(r, "subnet", s.ID) {
+	for i := range store.InterfacesBySubnet.All(r, s.ID) {
 		if i.HasIPv6() {
 			return i.ID
 		}
 	}
-	for b := range store.LoadBalancers.By(r, "vpc", s.VPC) { // its node may not exist yet
+	for b := range store.LoadBalancersByVPC.All(r, s.VPC) { // its node may not exist yet
 		if b.DualStack && slices.ContainsFunc(b.Subnets, func(at model.BalancerSubnet) bool { return at.Subnet == s.ID }) {
 			return "the load balancer " + b.Name
 		}
@@ -176,5 +176,5 @@ func (a *API) checkIPv6Reservation(c *action.Call, s *model.Subnet, block netip.
 }
 
 func ipv6Reservations(r store.Reader, s *model.Subnet) int {
-	return resource.Count(store.CIDRReservations.By(r, "subnet", s.ID), func(x *model.CIDRReservation) bool { return x.CIDR.Addr().Is6() })
+	return resource.Count(store.CIDRReservationsBySubnet.All(r, s.ID), func(x *model.CIDRReservation) bool { return x.CIDR.Addr().Is6() })
 }

@@ -21,7 +21,7 @@ import (
 // The operator's LANs appear as Outposts, and guests join them through local network interfaces (ADR 188).
 
 func (a *API) registerLANs(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeLocalGateways", Resource: "local-gateway",
+	wire.Handle(r, wire.Spec{Name: "DescribeLocalGateways",
 		Partial: "lists the LANs that the operator granted; a local gateway cannot be a route's target"}, a.describeLocalGateways)
 }
 
@@ -73,7 +73,7 @@ func lanOfOutpost(c *action.Call, arn string) (*model.LAN, error) {
 // zoneWithLAN returns the first zone in which a host has a LAN, or "" if there is none.
 func (a *API) zoneWithLAN(c *action.Call, l *model.LAN) string {
 	for _, z := range a.cloud.Region(c.Region).Zones {
-		for h := range store.Hosts.By(c, "zone", store.Key(c.Region, z.Name)) {
+		for h := range store.HostsByZone.All(c, store.Key(c.Region, z.Name)) {
 			if h.Up && lifecycle.HasLAN(h, l) {
 				return z.Name
 			}
@@ -179,7 +179,7 @@ func lanForAttachment(c *action.Call, eni *model.Interface, instance string, ind
 	lacksLAN := func(b *model.Boot) bool {
 		return b.Phase < model.PhaseEnded && !lifecycle.HasLAN(store.Hosts.Get(c, b.Host), l)
 	}
-	if slices.ContainsFunc(slices.Collect(store.Boots.By(c, "instance", instance)), lacksLAN) {
+	if slices.ContainsFunc(slices.Collect(store.BootsByInstance.All(c, instance)), lacksLAN) {
 		return "", apierr.New("Unsupported", "The requested configuration is currently not supported: the host of instance '%s' "+
 			"does not have the LAN %s. Ask the operator to migrate the instance to a host that has the LAN.", instance, l.Name)
 	}

@@ -20,7 +20,7 @@ func noDefaultVPC() error {
 
 // FindDefaultVPC returns an account's default VPC in a region, or nil.
 func FindDefaultVPC(r store.Reader, account, region string) *model.VPC {
-	for v := range store.VPCs.By(r, "account", account) {
+	for v := range store.VPCsByAccount.All(r, account) {
 		if v.Default && v.Region == region {
 			return v
 		}
@@ -44,7 +44,7 @@ func DefaultSubnet(c *action.Call, zone string) (*model.Subnet, error) {
 		return nil, err
 	}
 	var found []*model.Subnet
-	for s := range store.Subnets.By(c, "vpc", vpc.ID) {
+	for s := range store.SubnetsByVPC.All(c, vpc.ID) {
 		if s.Default && (zone == "" || s.Zone == zone) {
 			found = append(found, s)
 		}

@@ -21,13 +21,13 @@ const mirrorDNS = "amazon-dns"
 
 func (a *API) registerMirrorFilters(r *wire.Registry[*action.Call]) {
 	const filter = "traffic-mirror-filter"
-	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorFilter", Resource: filter, Mutates: true}, a.createMirrorFilter)
+	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorFilter", Resource: "+traffic-mirror-filter", Mutates: true}, a.createMirrorFilter)
 	wire.Check(r, "CreateTrafficMirrorFilter", func(in *gen.CreateTrafficMirrorFilterRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, filter)
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorFilters", Resource: filter}, describeMirrorFilters)
-	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorFilterNetworkServices", Resource: filter, Mutates: true}, modifyMirrorServices)
-	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorFilter", Resource: filter, Mutates: true}, deleteMirrorFilter)
+	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorFilters"}, describeMirrorFilters)
+	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorFilterNetworkServices", Resource: "traffic-mirror-filter", Mutates: true}, modifyMirrorServices)
+	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorFilter", Resource: "traffic-mirror-filter", Mutates: true}, deleteMirrorFilter)
 	registerMirrorRules(r)
 }
 
@@ -60,7 +60,7 @@ func toMirrorFilter(r store.Reader, f *model.MirrorFilter) *gen.TrafficMirrorFil
 	if f.DNS {
 		out.NetworkServices = []string{mirrorDNS}
 	}
-	for _, rule := range slices.SortedFunc(store.MirrorRules.By(r, "filter", f.ID), func(a, b *model.MirrorRule) int { return a.Number - b.Number }) {
+	for _, rule := range slices.SortedFunc(store.MirrorRulesByFilter.All(r, f.ID), func(a, b *model.MirrorRule) int { return a.Number - b.Number }) {
 		if rule.Egress {
 			out.EgressFilterRules = append(out.EgressFilterRules, toMirrorRule(rule))
 		} else {
@@ -90,10 +90,10 @@ func deleteMirrorFilter(c *action.Call, in *gen.DeleteTrafficMirrorFilterRequest
 	if err != nil {
 		return nil, err
 	}
-	for s := range store.MirrorSessions.By(c, "filter", f.ID) {
+	for s := range store.MirrorSessionsByFilter.All(c, f.ID) {
 		return nil, apierr.New("TrafficMirrorFilterInUse", "The traffic mirror filter %s is used by the session %s.", f.ID, s.ID)
 	}
-	for _, rule := range slices.Collect(store.MirrorRules.By(c, "filter", f.ID)) {
+	for _, rule := range slices.Collect(store.MirrorRulesByFilter.All(c, f.ID)) {
 		if err := store.MirrorRules.Delete(c.Tx, rule.ID); err != nil {
 			return nil, err
 		}

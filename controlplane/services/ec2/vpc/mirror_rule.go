@@ -19,13 +19,13 @@ import (
 
 func registerMirrorRules(r *wire.Registry[*action.Call]) {
 	const rule = "traffic-mirror-filter-rule"
-	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorFilterRule", Resource: rule, Mutates: true}, createMirrorRule)
+	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorFilterRule", Resource: "+traffic-mirror-filter-rule traffic-mirror-filter", Mutates: true}, createMirrorRule)
 	wire.Check(r, "CreateTrafficMirrorFilterRule", func(in *gen.CreateTrafficMirrorFilterRuleRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, rule)
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorFilterRules", Resource: rule}, describeMirrorRules)
-	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorFilterRule", Resource: rule, Mutates: true}, modifyMirrorRule)
-	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorFilterRule", Resource: rule, Mutates: true}, deleteMirrorRule)
+	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorFilterRules"}, describeMirrorRules)
+	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorFilterRule", Resource: "traffic-mirror-filter-rule traffic-mirror-filter", Mutates: true}, modifyMirrorRule)
+	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorFilterRule", Resource: "traffic-mirror-filter-rule traffic-mirror-filter", Mutates: true}, deleteMirrorRule)
 }
 
 func createMirrorRule(c *action.Call, in *gen.CreateTrafficMirrorFilterRuleRequest) (*gen.CreateTrafficMirrorFilterRuleResult, error) {
@@ -92,7 +92,7 @@ func putMirrorRule(c *action.Call, r *model.MirrorRule, in *gen.ModifyTrafficMir
 		return apierr.New("InvalidParameterCombination", "Port ranges need the protocol 6 (TCP) or 17 (UDP).")
 	}
 	others := 0
-	for other := range store.MirrorRules.By(c, "filter", r.Filter) {
+	for other := range store.MirrorRulesByFilter.All(c, r.Filter) {
 		if other.ID == r.ID || other.Egress != r.Egress {
 			continue
 		}

@@ -22,13 +22,13 @@ const maxVNI = 1<<24 - 1
 
 func registerMirrorSessions(r *wire.Registry[*action.Call]) {
 	const session = "traffic-mirror-session"
-	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorSession", Resource: session, Mutates: true, Partial: "packets are never truncated"}, createMirrorSession)
+	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorSession", Resource: "+traffic-mirror-session network-interface traffic-mirror-target traffic-mirror-filter", Mutates: true, Partial: "packets are never truncated"}, createMirrorSession)
 	wire.Check(r, "CreateTrafficMirrorSession", func(in *gen.CreateTrafficMirrorSessionRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, session)
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorSessions", Resource: session}, describeMirrorSessions)
-	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorSession", Resource: session, Mutates: true}, modifyMirrorSession)
-	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorSession", Resource: session, Mutates: true}, deleteMirrorSession)
+	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorSessions"}, describeMirrorSessions)
+	wire.Handle(r, wire.Spec{Name: "ModifyTrafficMirrorSession", Resource: "traffic-mirror-session traffic-mirror-target traffic-mirror-filter", Mutates: true}, modifyMirrorSession)
+	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorSession", Resource: "traffic-mirror-session", Mutates: true}, deleteMirrorSession)
 }
 
 func randomVNI() int { return 1 + rand.IntN(maxVNI) }
@@ -60,7 +60,7 @@ func checkMirrorSource(c *action.Call, id string) error {
 		return err
 	case i.Instance == "" || !carriesMirroredPackets(i):
 		return apierr.New("NetworkInterfaceNotSupported", "The source %s must be attached to an instance, and not be on a LAN or in an IPv6-only subnet.", id)
-	case store.MirrorTargets.Has(c, "interface", id):
+	case store.MirrorTargetsByInterface.Has(c, id):
 		return apierr.New("NetworkInterfaceNotSupported", "The network interface %s is a traffic mirror target, so it cannot be a source.", id)
 	case onHostWithoutMirroring(c, i.Instance):
 		return apierr.New("NetworkInterfaceNotSupported", "The host of %s runs a release that cannot mirror traffic. Ask the operator to upgrade it.", i.Instance)
@@ -69,7 +69,7 @@ func checkMirrorSource(c *action.Call, id string) error {
 }
 
 func onHostWithoutMirroring(r store.Reader, instance string) bool {
-	for b := range store.Boots.By(r, "instance", instance) {
+	for b := range store.BootsByInstance.All(r, instance) {
 		if h := store.Hosts.Get(r, b.Host); b.Phase < model.PhaseEnded && h != nil && !slices.Contains(h.Features, model.FeatureMirroring) {
 			return true
 		}
@@ -117,7 +117,7 @@ func putMirrorSession(c *action.Call, s *model.MirrorSession) error {
 		return apierr.New("InvalidTrafficMirrorTarget", "The target %s must be in the source's VPC, or in a VPC that is peered with it.", s.Target)
 	}
 	others := 0
-	for other := range store.MirrorSessions.By(c, "interface", s.Interface) {
+	for other := range store.MirrorSessionsByInterface.All(c, s.Interface) {
 		if other.ID == s.ID {
 			continue
 		}
@@ -168,7 +168,7 @@ func MirrorFindings(r store.Reader) (out []kit.Finding) {
 	for s := range store.MirrorSessions.List(r) {
 		var problem string
 		switch source := store.Interfaces.Get(r, s.Interface); {
-		case !store.MirrorRules.Has(r, "filter", s.Filter):
+		case !store.MirrorRulesByFilter.Has(r, s.Filter):
 			problem = "its filter " + s.Filter + " has no rules. Add a rule that accepts traffic."
 		case lifecycle.MirrorReceiver(r, source, s.Target) == nil:
 			problem = "the receiver of its target " + s.Target + " was deleted, or is no longer in a peered VPC. Choose another target."

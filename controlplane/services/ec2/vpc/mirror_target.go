@@ -18,10 +18,14 @@ import (
 
 // The quotas of traffic mirroring: Amazon VPC Traffic Mirroring guide, "Traffic Mirroring quotas".
 var (
-	quotaMirrorTargets = quota.Quota{Name: "mirror-targets-per-region", Default: 10000, Error: "TrafficMirrorTargetLimitExceeded",
-		Noun: "traffic mirror targets", AWS: "vpc", Title: "Traffic mirror targets per Region"}
-	quotaMirrorFilters = quota.Quota{Name: "mirror-filters-per-region", Default: 10000, Error: "TrafficMirrorFilterLimitExceeded",
-		Noun: "traffic mirror filters", AWS: "vpc", Title: "Traffic mirror filters per Region"}
+	quotaMirrorTargets = resource.NewQuota(quota.Quota{
+		Name: "mirror-targets-per-region", Default: 10000, Error: "TrafficMirrorTargetLimitExceeded",
+		Noun: "traffic mirror targets", AWS: "vpc", Title: "Traffic mirror targets per Region",
+	}, resource.Total(store.MirrorTargetsByAccount, nil))
+	quotaMirrorFilters = resource.NewQuota(quota.Quota{
+		Name: "mirror-filters-per-region", Default: 10000, Error: "TrafficMirrorFilterLimitExceeded",
+		Noun: "traffic mirror filters", AWS: "vpc", Title: "Traffic mirror filters per Region",
+	}, resource.Total(store.MirrorFiltersByAccount, nil))
 )
 
 // These limits are fixed, because they bound the filter programs on a tap.
@@ -36,12 +40,12 @@ var mirrorPages = wire.PageLimits{Min: 5, Max: 1000}
 
 func (a *API) registerMirroring(r *wire.Registry[*action.Call]) {
 	const target = "traffic-mirror-target"
-	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorTarget", Resource: target, Mutates: true}, a.createMirrorTarget)
+	wire.Handle(r, wire.Spec{Name: "CreateTrafficMirrorTarget", Resource: "+traffic-mirror-target network-interface", Mutates: true}, a.createMirrorTarget)
 	wire.Check(r, "CreateTrafficMirrorTarget", func(in *gen.CreateTrafficMirrorTargetRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, target)
 	})
-	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorTargets", Resource: target}, describeMirrorTargets)
-	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorTarget", Resource: target, Mutates: true}, deleteMirrorTarget)
+	wire.Handle(r, wire.Spec{Name: "DescribeTrafficMirrorTargets"}, describeMirrorTargets)
+	wire.Handle(r, wire.Spec{Name: "DeleteTrafficMirrorTarget", Resource: "traffic-mirror-target", Mutates: true}, deleteMirrorTarget)
 	a.registerMirrorFilters(r)
 	registerMirrorSessions(r)
 }
@@ -81,7 +85,7 @@ func (a *API) createMirrorTarget(c *action.Call, in *gen.CreateTrafficMirrorTarg
 	if _, err := mirrorTargetVPC(c, t); err != nil {
 		return nil, err
 	}
-	if t.Interface != "" && store.MirrorSessions.Has(c, "interface", t.Interface) {
+	if t.Interface != "" && store.MirrorSessionsByInterface.Has(c, t.Interface) {
 		return nil, apierr.New("InvalidTrafficMirrorTarget", "The network interface %s is the source of a session, so it cannot be a target.", t.Interface)
 	}
 	if err := a.cloud.CheckQuota(c, quotaMirrorTargets, resource.MirrorTargets.Count(c), 1); err != nil {
@@ -136,7 +140,7 @@ func deleteMirrorTarget(c *action.Call, in *gen.DeleteTrafficMirrorTargetRequest
 	if err != nil {
 		return nil, err
 	}
-	for s := range store.MirrorSessions.By(c, "target", t.ID) {
+	for s := range store.MirrorSessionsByTarget.All(c, t.ID) {
 		return nil, apierr.New("TrafficMirrorTargetInUse", "The traffic mirror target %s is used by the session %s.", t.ID, s.ID)
 	}
 	return &gen.DeleteTrafficMirrorTargetResult{TrafficMirrorTargetId: &t.ID}, store.MirrorTargets.Delete(c.Tx, t.ID)

@@ -17,10 +17,10 @@ import (
 )
 
 func (a *API) registerNATGateways(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateNatGateway", Resource: "natgateway", Mutates: true, Partial: "one address per gateway"}, a.createNatGateway)
+	wire.Handle(r, wire.Spec{Name: "CreateNatGateway", Resource: "+natgateway subnet vpc elastic-ip", Mutates: true, Partial: "one address per gateway"}, a.createNatGateway)
 	wire.Check(r, "CreateNatGateway", checkCreateNatGateway)
 	wire.Handle(r, wire.Spec{Name: "DeleteNatGateway", Resource: "natgateway", Mutates: true}, a.deleteNatGateway)
-	wire.Handle(r, wire.Spec{Name: "DescribeNatGateways", Resource: "natgateway"}, a.describeNatGateways)
+	wire.Handle(r, wire.Spec{Name: "DescribeNatGateways"}, a.describeNatGateways)
 }
 
 func checkCreateNatGateway(in *gen.CreateNatGatewayRequest) error {
@@ -56,7 +56,7 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "natgateway")
-	n := &model.NATGateway{
+	n := &model.NetworkNode{
 		ID: ids.New(ids.NATGateway), Owned: c.Owner(), VPC: s.VPC, Subnet: s.ID, Private: in.AllocationId == nil,
 		State: model.NATPending, Created: c.Now(), Tags: tags,
 	}
@@ -67,11 +67,11 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 		}
 		n.Allocation = e.ID
 	}
-	inZone := func(n *model.NATGateway) bool {
+	inZone := func(n *model.NetworkNode) bool {
 		at := store.Subnets.Get(c, n.Subnet)
 		return natLives(n) && at != nil && at.Zone == s.Zone
 	}
-	if err := a.cloud.CheckQuota(c, quotaNATGateways, resource.Count(resource.OwnedRows(store.NATGateways)(c), inZone), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaNATGateways, resource.Count(resource.OwnedRows(store.NATGatewaysByAccount)(c), inZone), 1); err != nil {
 		return nil, err
 	}
 	var at netip.Addr
@@ -90,7 +90,7 @@ func (a *API) createNatGateway(c *action.Call, in *gen.CreateNatGatewayRequest) 
 
 // equipNAT writes a new NAT gateway with its interface and address. What EC2 finds out
 // only after it has answered makes a gateway that has failed.
-func equipNAT(c *action.Call, n *model.NATGateway, s *model.Subnet, e *model.ElasticIP, at netip.Addr) error {
+func equipNAT(c *action.Call, n *model.NetworkNode, s *model.Subnet, e *model.ElasticIP, at netip.Addr) error {
 	if why := natFailure(c, n, e); why.Code != "" {
 		return putFailed(c, n, why)
 	}
@@ -116,7 +116,7 @@ func equipNAT(c *action.Call, n *model.NATGateway, s *model.Subnet, e *model.Ela
 }
 
 // natFailure says why a NAT gateway cannot work where it is to be.
-func natFailure(c *action.Call, n *model.NATGateway, e *model.ElasticIP) model.Reason {
+func natFailure(c *action.Call, n *model.NetworkNode, e *model.ElasticIP) model.Reason {
 	switch {
 	case n.Private:
 		return model.Reason{}
@@ -128,7 +128,7 @@ func natFailure(c *action.Call, n *model.NATGateway, e *model.ElasticIP) model.R
 	return model.Reason{}
 }
 
-func putFailed(c *action.Call, n *model.NATGateway, why model.Reason) error {
+func putFailed(c *action.Call, n *model.NetworkNode, why model.Reason) error {
 	n.State, n.Failure, n.Deleted = model.NATFailed, why, c.Now()
 	return store.NATGateways.Put(c.Tx, n)
 }
@@ -141,7 +141,7 @@ func (a *API) deleteNatGateway(c *action.Call, in *gen.DeleteNatGatewayRequest) 
 	return &gen.DeleteNatGatewayResult{NatGatewayId: &n.ID}, lifecycle.EndNAT(c.Tx, n.ID)
 }
 
-type natRow = resource.RowWithReader[*model.NATGateway]
+type natRow = resource.RowWithReader[*model.NetworkNode]
 
 var natListing = resource.NATGateways.ListingWithReader("DescribeNatGateways", wire.PageLimits{Min: 5, Max: 1000}, resource.Fields[natRow]{
 	"nat-gateway-id": func(n natRow) []string { return resource.StringValue(n.Row.ID) },

@@ -210,7 +210,7 @@ func TestPickAddress(t *testing.T) {
 	ec2test.WantCode(t, err, "InsufficientFreeAddressesInSubnet", "a full subnet")
 
 	var last *model.Interface
-	for i := range store.Interfaces.By(w.DB.Stale(), "subnet", small.ID) {
+	for i := range store.InterfacesBySubnet.All(w.DB.Stale(), small.ID) {
 		last = i
 	}
 	w.Update(func(tx *store.Tx) error { return deleteInterface(tx, last.ID) })

@@ -18,22 +18,21 @@ import (
 )
 
 func (a *API) registerACLChanges(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: "network-acl", Mutates: true} }
-	wire.Handle(r, spec("CreateNetworkAcl"), a.createNetworkACL)
+	wire.Handle(r, wire.Spec{Name: "CreateNetworkAcl", Resource: "+network-acl vpc", Mutates: true}, a.createNetworkACL)
 	wire.Check(r, "CreateNetworkAcl", func(in *gen.CreateNetworkAclRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, "network-acl")
 	})
-	wire.Handle(r, spec("DeleteNetworkAcl"), a.deleteNetworkACL)
-	wire.Handle(r, spec("CreateNetworkAclEntry"), a.createNetworkACLEntry)
+	wire.Handle(r, wire.Spec{Name: "DeleteNetworkAcl", Resource: "network-acl", Mutates: true}, a.deleteNetworkACL)
+	wire.Handle(r, wire.Spec{Name: "CreateNetworkAclEntry", Resource: "network-acl", Mutates: true}, a.createNetworkACLEntry)
 	wire.Check(r, "CreateNetworkAclEntry", func(in *gen.CreateNetworkAclEntryRequest) error {
 		_, err := parseACLEntry((*gen.ReplaceNetworkAclEntryRequest)(in))
 		return err
 	})
-	wire.Handle(r, spec("ReplaceNetworkAclEntry"), a.replaceNetworkACLEntry)
+	wire.Handle(r, wire.Spec{Name: "ReplaceNetworkAclEntry", Resource: "network-acl", Mutates: true}, a.replaceNetworkACLEntry)
 	wire.Check(r, "ReplaceNetworkAclEntry", resource.Parses(parseACLEntry))
-	wire.Handle(r, spec("DeleteNetworkAclEntry"), a.deleteNetworkACLEntry)
+	wire.Handle(r, wire.Spec{Name: "DeleteNetworkAclEntry", Resource: "network-acl", Mutates: true}, a.deleteNetworkACLEntry)
 	wire.Check(r, "DeleteNetworkAclEntry", func(in *gen.DeleteNetworkAclEntryRequest) error { return checkRuleNumber(ptr.Val(in.RuleNumber)) })
-	wire.Handle(r, spec("ReplaceNetworkAclAssociation"), a.replaceNetworkACLAssociation)
+	wire.Handle(r, wire.Spec{Name: "ReplaceNetworkAclAssociation", Resource: "network-acl subnet", Mutates: true}, a.replaceNetworkACLAssociation)
 }
 
 // createNetworkACL makes an ACL that denies all.
@@ -46,7 +45,7 @@ func (a *API) createNetworkACL(c *action.Call, in *gen.CreateNetworkAclRequest) 
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaACLs, resource.Count(store.NetworkACLs.By(c, "vpc", vpc.ID), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaACLs, resource.Count(store.NetworkACLsByVPC.All(c, vpc.ID), nil), 1); err != nil {
 		return nil, err
 	}
 	n := &model.NetworkACL{ID: ids.New(ids.NetworkACL), Owned: c.Owner(), VPC: vpc.ID, Subnets: map[string]string{}, Tags: tags["network-acl"].Clone()}
@@ -64,7 +63,7 @@ func (a *API) deleteNetworkACL(c *action.Call, in *gen.DeleteNetworkAclRequest) 
 	case len(n.Subnets) > 0:
 		return nil, apierr.New("DependencyViolation", "The networkAcl '%s' has dependencies and cannot be deleted.", n.ID)
 	}
-	for f := range store.Faults.By(c, "account", c.Account) {
+	for f := range store.FaultsByAccount.All(c, c.Account) {
 		if f.OriginalACL == n.ID && ptr.Val(store.NetworkACLs.Get(c, f.BlockingACL)).Subnets[f.Resource] != "" {
 			return nil, apierr.New("DependencyViolation",
 				"The networkAcl '%s' cannot be deleted, because the experiment %s will give it back to %s.", n.ID, f.Experiment, f.Resource)
@@ -286,7 +285,7 @@ func FindACLAssociation(c *action.Call, id string) (*model.NetworkACL, string, e
 	if !ids.Valid(ids.NetworkACLAssoc, id) {
 		return nil, "", apierr.New("InvalidNetworkAclAssociationId.Malformed", "Invalid id: \"%s\" (expecting \"%s-...\")", apierr.Clip(id), ids.NetworkACLAssoc)
 	}
-	for n := range resource.OwnedRows(store.NetworkACLs)(c) {
+	for n := range resource.OwnedRows(store.NetworkACLsByAccount)(c) {
 		for subnet, association := range n.Subnets {
 			if association == id {
 				return n, subnet, nil

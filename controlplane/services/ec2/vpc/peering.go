@@ -19,18 +19,15 @@ import (
 )
 
 func (a *API) registerPeerings(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec {
-		return wire.Spec{Name: name, Resource: "vpc-peering-connection", Mutates: true}
-	}
-	create := spec("CreateVpcPeeringConnection")
+	create := wire.Spec{Name: "CreateVpcPeeringConnection", Resource: "+vpc-peering-connection vpc", Mutates: true}
 	create.Partial = "only within a region"
 	wire.Handle(r, create, a.createPeering)
 	wire.Check(r, "CreateVpcPeeringConnection", checkCreatePeering)
-	wire.Handle(r, spec("AcceptVpcPeeringConnection"), a.acceptPeering)
-	wire.Handle(r, spec("RejectVpcPeeringConnection"), a.rejectPeering)
-	wire.Handle(r, spec("DeleteVpcPeeringConnection"), a.deletePeering)
-	wire.Handle(r, spec("ModifyVpcPeeringConnectionOptions"), a.modifyPeeringOptions)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcPeeringConnections", Resource: "vpc-peering-connection"}, a.describePeerings)
+	wire.Handle(r, wire.Spec{Name: "AcceptVpcPeeringConnection", Resource: "vpc-peering-connection vpc", Mutates: true}, a.acceptPeering)
+	wire.Handle(r, wire.Spec{Name: "RejectVpcPeeringConnection", Resource: "vpc-peering-connection", Mutates: true}, a.rejectPeering)
+	wire.Handle(r, wire.Spec{Name: "DeleteVpcPeeringConnection", Resource: "vpc-peering-connection", Mutates: true}, a.deletePeering)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcPeeringConnectionOptions", Resource: "vpc-peering-connection", Mutates: true}, a.modifyPeeringOptions)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcPeeringConnections"}, a.describePeerings)
 }
 
 // seesPeering reports whether one side of a peering is the caller's.
@@ -72,7 +69,7 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	if err != nil {
 		return nil, err
 	}
-	if err := resource.VPCKind.Check(*in.PeerVpcId); err != nil {
+	if err := resource.VPCs.Kind.Check(*in.PeerVpcId); err != nil {
 		return nil, err
 	}
 	to := model.PeeringSide{Owned: model.Owned{Account: ptr.Or(in.PeerOwnerId, c.Account), Region: c.Region}, VPC: *in.PeerVpcId}
@@ -82,16 +79,16 @@ func (a *API) createPeering(c *action.Call, in *gen.CreateVpcPeeringConnectionRe
 	}
 	switch {
 	case peer == nil && to.Account == c.Account:
-		return nil, resource.VPCKind.NotFound(to.VPC)
+		return nil, resource.VPCs.Kind.NotFound(to.VPC)
 	case to.VPC == from.ID:
 		return nil, apierr.New("InvalidParameterValue", "The requester VPC and the accepter VPC of a peering connection must not be the same.")
 	}
-	for p := range store.Peerings.By(c, "vpc", from.ID) {
+	for p := range store.PeeringsByVPC.All(c, from.ID) {
 		if p.Other(from.ID).VPC == to.VPC && (p.State == model.PeeringActive || p.State == model.PeeringPending) {
 			return nil, apierr.New("VpcPeeringConnectionAlreadyExists", "A VPC peering connection between '%s' and '%s' already exists: %s.", from.ID, to.VPC, p.ID)
 		}
 	}
-	if err := a.cloud.CheckQuota(c, quotaPendingPeerings, resource.Count(store.Peerings.By(c, "account", c.Account), isPending), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaPendingPeerings, resource.Count(store.PeeringsByAccount.All(c, c.Account), isPending), 1); err != nil {
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "vpc-peering-connection")
@@ -149,7 +146,7 @@ func (a *API) acceptPeering(c *action.Call, in *gen.AcceptVpcPeeringConnectionRe
 		next.State, next.Message = model.PeeringFailed, peeringFailed
 	} else {
 		for _, v := range []string{from.ID, to.ID} {
-			if err := a.cloud.CheckQuota(c, quotaPeerings, resource.Count(store.Peerings.By(c, "vpc", v), isActive), 1); err != nil {
+			if err := a.cloud.CheckQuota(c, quotaPeerings, resource.Count(store.PeeringsByVPC.All(c, v), isActive), 1); err != nil {
 				return nil, err
 			}
 		}
@@ -218,9 +215,9 @@ type peeringRow = resource.RowWithReader[*model.Peering]
 
 var peeringListing = &resource.Listing[peeringRow]{
 	Action: "DescribeVpcPeeringConnections",
-	Kind:   resource.PeeringKind,
+	Kind:   resource.Peerings.Kind,
 	Rows: func(c *action.Call) iter.Seq[peeringRow] {
-		seen := resource.Where(store.Peerings.By(c, "account", c.Account), func(p *model.Peering) bool { return seesPeering(c, p) })
+		seen := resource.Where(store.PeeringsByAccount.All(c, c.Account), func(p *model.Peering) bool { return seesPeering(c, p) })
 		return resource.MapSeq(seen, func(p *model.Peering) peeringRow { return peeringRow{Row: p, Reader: c} })
 	},
 	Get: func(c *action.Call, id string) (peeringRow, bool) {

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -27,20 +28,17 @@ const keptVersions = 100
 const maxEntriesChanged = 100
 
 func (a *API) registerPrefixLists(r *wire.Registry[*action.Call]) {
-	handle := func(name string, mutates bool) wire.Spec {
-		return wire.Spec{Name: name, Resource: "prefix-list", Mutates: mutates}
-	}
-	create := handle("CreateManagedPrefixList", true)
+	create := wire.Spec{Name: "CreateManagedPrefixList", Resource: "+prefix-list", Mutates: true}
 	wire.Handle(r, create, a.createManagedPrefixList)
 	wire.Check(r, "CreateManagedPrefixList", checkCreatePrefixList)
-	wire.Handle(r, handle("ModifyManagedPrefixList", true), a.modifyManagedPrefixList)
+	wire.Handle(r, wire.Spec{Name: "ModifyManagedPrefixList", Resource: "prefix-list", Mutates: true}, a.modifyManagedPrefixList)
 	wire.Check(r, "ModifyManagedPrefixList", checkModifyPrefixList)
-	wire.Handle(r, handle("RestoreManagedPrefixListVersion", true), a.restoreManagedPrefixListVersion)
-	wire.Handle(r, handle("DeleteManagedPrefixList", true), a.deleteManagedPrefixList)
-	wire.Handle(r, handle("DescribeManagedPrefixLists", false), a.describeManagedPrefixLists)
-	wire.Handle(r, handle("GetManagedPrefixListEntries", false), a.getManagedPrefixListEntries)
-	wire.Handle(r, handle("GetManagedPrefixListAssociations", false), a.getManagedPrefixListAssociations)
-	wire.Handle(r, handle("DescribePrefixLists", false), a.describePrefixLists)
+	wire.Handle(r, wire.Spec{Name: "RestoreManagedPrefixListVersion", Resource: "prefix-list", Mutates: true}, a.restoreManagedPrefixListVersion)
+	wire.Handle(r, wire.Spec{Name: "DeleteManagedPrefixList", Resource: "prefix-list", Mutates: true}, a.deleteManagedPrefixList)
+	wire.Handle(r, wire.Spec{Name: "DescribeManagedPrefixLists"}, a.describeManagedPrefixLists)
+	wire.Handle(r, wire.Spec{Name: "GetManagedPrefixListEntries", Resource: "prefix-list"}, a.getManagedPrefixListEntries)
+	wire.Handle(r, wire.Spec{Name: "GetManagedPrefixListAssociations", Resource: "prefix-list"}, a.getManagedPrefixListAssociations)
+	wire.Handle(r, wire.Spec{Name: "DescribePrefixLists"}, a.describePrefixLists)
 }
 
 func checkPrefixListName(name string) error {
@@ -126,7 +124,7 @@ func (a *API) createManagedPrefixList(c *action.Call, in *gen.CreateManagedPrefi
 		ID: ids.New(ids.PrefixList), Owned: c.Owner(), Name: *in.PrefixListName, MaxEntries: int(min(*in.MaxEntries, 1<<20)),
 		Version: 1, Entries: entries, Created: c.Now(), Tags: tags, IPv6: *in.AddressFamily == "IPv6",
 	}
-	if l.IPv6 && !c.Knows(9) {
+	if l.IPv6 && !c.Knows(schema.IPv6Rules) {
 		return nil, store.ErrUpgrading
 	}
 	if err := a.checkEntries(c, l); err != nil {
@@ -273,7 +271,7 @@ func newVersion(l *model.PrefixList, entries []model.PrefixEntry) model.PrefixLi
 // checkUsers checks what names a list against the quotas, in which it counts with as many
 // entries as it may have.
 func (a *API) checkUsers(c *action.Call, l *model.PrefixList) error {
-	for rule := range store.SecurityRules.By(c, "prefix_list", l.ID) {
+	for rule := range store.SecurityRulesByPrefixList.All(c, l.ID) {
 		count := countRules(c, rule.Group, rule.Egress)
 		used := count.ipv4
 		if l.IPv6 {
@@ -326,12 +324,12 @@ func (a *API) deleteManagedPrefixList(c *action.Call, in *gen.DeleteManagedPrefi
 // prefixListUsers yields the caller's resources that name a prefix list, each once, in the order of their ids.
 func prefixListUsers(c *action.Call, id string) iter.Seq[*gen.PrefixListAssociation] {
 	owners := map[string]string{}
-	for rule := range store.SecurityRules.By(c, "prefix_list", id) {
+	for rule := range store.SecurityRulesByPrefixList.All(c, id) {
 		if rule.Account == c.Account { // all accounts share AWS's lists
 			owners[rule.Group] = rule.Account
 		}
 	}
-	for t := range store.RouteTables.By(c, "account", c.Account) {
+	for t := range store.RouteTablesByAccount.All(c, c.Account) {
 		if slices.ContainsFunc(t.Routes, func(x model.Route) bool { return x.PrefixList == id }) {
 			owners[t.ID] = t.Account
 		}

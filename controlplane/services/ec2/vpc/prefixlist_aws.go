@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
@@ -88,7 +89,7 @@ func withAWSLists(own *resource.Listing[*model.PrefixList]) *resource.Listing[*m
 // checkListUsable returns an error unless the caller can name a prefix list in a rule or a route.
 func checkListUsable(c *action.Call, id string) error {
 	l, err := prefixListListing.One(c, id)
-	if err == nil && l.Account == awsOwner && !c.Knows(9) {
+	if err == nil && l.Account == awsOwner && !c.Knows(schema.VPCEndpoints) {
 		return store.ErrUpgrading
 	}
 	return err
@@ -111,7 +112,7 @@ func prefixListARN(l *model.PrefixList) string {
 }
 
 var serviceListListing = &resource.Listing[*model.PrefixList]{
-	Action: "DescribePrefixLists", Kind: resource.PrefixListKind, ID: resource.PrefixLists.ID, Limits: wire.PageLimits{Min: 1, Max: 1000},
+	Action: "DescribePrefixLists", Kind: resource.PrefixLists.Kind, ID: resource.PrefixLists.ID, Limits: wire.PageLimits{Min: 1, Max: 1000},
 	Rows: func(c *action.Call) iter.Seq[*model.PrefixList] { return slices.Values(servicePrefixLists(c.Region)) },
 	Get: func(c *action.Call, id string) (*model.PrefixList, bool) {
 		return findList(servicePrefixLists(c.Region), id)

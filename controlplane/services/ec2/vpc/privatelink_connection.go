@@ -26,14 +26,14 @@ const maxServiceEndpoints = 250
 
 // activeConnections returns the endpoints of a service that are neither rejected nor being deleted.
 func activeConnections(r store.Reader, service string) []*model.VPCEndpoint {
-	return slices.DeleteFunc(slices.Collect(store.VPCEndpoints.By(r, "service", service)), func(e *model.VPCEndpoint) bool {
+	return slices.DeleteFunc(slices.Collect(store.VPCEndpointsByService.All(r, service)), func(e *model.VPCEndpoint) bool {
 		return e.Deleting || e.Acceptance == model.AcceptanceRejected
 	})
 }
 
 // balancersOf returns the ARNs of the load balancers that an endpoint leads to.
 func balancersOf(r store.Reader, e *model.VPCEndpoint) []string {
-	arns := kit.Map(lifecycle.EndpointNodes(r, e.ID), func(n *model.NATGateway) string { return n.ServiceBalancer })
+	arns := kit.Map(lifecycle.EndpointNodes(r, e.ID), func(n *model.NetworkNode) string { return n.ServiceBalancer })
 	slices.Sort(arns)
 	return slices.Compact(arns)
 }
@@ -67,7 +67,7 @@ func checkConnection(e *model.VPCEndpoint) error {
 }
 
 // linkNode chooses the load balancer for a node of a PrivateLink endpoint. It leaves other nodes unchanged.
-func linkNode(r store.Reader, e *model.VPCEndpoint, zone string, n *model.NATGateway) error {
+func linkNode(r store.Reader, e *model.VPCEndpoint, zone string, n *model.NetworkNode) error {
 	if !e.IsPrivateLink() {
 		return nil
 	}
@@ -92,7 +92,7 @@ func decideConnections(c *action.Call, service string, endpoints []string, accep
 	if err := checkServiceItems("endpoints", endpoints); err != nil {
 		return nil, err
 	}
-	if err := resource.VPCEndpointKind.Check(endpoints...); err != nil {
+	if err := resource.VPCEndpoints.Kind.Check(endpoints...); err != nil {
 		return nil, err
 	}
 	s, err := resource.EndpointServices.Require(c, service)
@@ -159,7 +159,7 @@ func relinkNodes(c *action.Call, s *model.VPCEndpointService, e *model.VPCEndpoi
 }
 
 var connectionListing = &resource.Listing[endpointRow]{
-	Action: "DescribeVpcEndpointConnections", Kind: resource.VPCEndpointKind, Limits: wire.PageLimits{Min: 1, Max: 1000},
+	Action: "DescribeVpcEndpointConnections", Kind: resource.VPCEndpoints.Kind, Limits: wire.PageLimits{Min: 1, Max: 1000},
 	Rows: connectionRows, ID: func(e endpointRow) string { return store.Key(e.Row.Service, e.Row.ID) },
 	Filters: wire.FilterTable[endpointRow]{Fields: resource.Fields[endpointRow]{
 		"ip-address-type":     resource.ConstantValue[endpointRow]("ipv4"),
@@ -174,8 +174,8 @@ var connectionListing = &resource.Listing[endpointRow]{
 // connectionRows yields the endpoints of the caller's services, ordered by service and endpoint.
 func connectionRows(c *action.Call) iter.Seq[endpointRow] {
 	return func(yield func(endpointRow) bool) {
-		for s := range resource.OwnedRows(store.VPCEndpointServices)(c) {
-			for e := range store.VPCEndpoints.By(c, "service", s.ID) {
+		for s := range resource.OwnedRows(store.VPCEndpointServicesByAccount)(c) {
+			for e := range store.VPCEndpointsByService.All(c, s.ID) {
 				if !yield(endpointRow{Row: e, Reader: c}) {
 					return
 				}

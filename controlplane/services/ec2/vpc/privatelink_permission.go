@@ -58,7 +58,7 @@ func callerIdentity(c *action.Call) *model.Identity {
 	case c.Identity.IsRoot(), session != nil && session.Federated != "":
 		return nil
 	}
-	return store.Identities.First(c, "name", store.IAMName(c.Account, model.IAMUser, c.Identity.User))
+	return store.IdentitiesByName.First(c, store.IAMName(c.Account, model.IAMUser, c.Identity.User))
 }
 
 // OfferedService returns the PrivateLink service with a name, or nil if it does not exist or the caller may not use it.

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -25,20 +26,18 @@ const (
 )
 
 func (a *API) registerPrivateLink(r *wire.Registry[*action.Call]) {
-	reads := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: serviceType} }
-	writes := func(name string) wire.Spec { return wire.Spec{Name: name, Resource: serviceType, Mutates: true} }
-	create := writes("CreateVpcEndpointServiceConfiguration")
+	create := wire.Spec{Name: "CreateVpcEndpointServiceConfiguration", Resource: "+vpc-endpoint-service", Mutates: true}
 	create.Partial = "network load balancers and IPv4, in one region, without a private DNS name"
 	wire.Handle(r, create, a.createService)
 	wire.Check(r, create.Name, checkCreateService)
-	wire.Handle(r, reads("DescribeVpcEndpointServiceConfigurations"), a.describeServices)
-	wire.Handle(r, writes("ModifyVpcEndpointServiceConfiguration"), modifyService)
-	wire.Handle(r, writes("DeleteVpcEndpointServiceConfigurations"), deleteServices)
-	wire.Handle(r, reads("DescribeVpcEndpointServicePermissions"), describeServicePermissions)
-	wire.Handle(r, writes("ModifyVpcEndpointServicePermissions"), modifyServicePermissions)
-	wire.Handle(r, reads("DescribeVpcEndpointConnections"), describeConnections)
-	wire.Handle(r, writes("AcceptVpcEndpointConnections"), acceptConnections)
-	wire.Handle(r, writes("RejectVpcEndpointConnections"), rejectConnections)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServiceConfigurations"}, a.describeServices)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpointServiceConfiguration", Resource: "vpc-endpoint-service", Mutates: true}, modifyService)
+	wire.Handle(r, wire.Spec{Name: "DeleteVpcEndpointServiceConfigurations", Resource: "vpc-endpoint-service", Mutates: true}, deleteServices)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointServicePermissions", Resource: "vpc-endpoint-service"}, describeServicePermissions)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcEndpointServicePermissions", Resource: "vpc-endpoint-service", Mutates: true}, modifyServicePermissions)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcEndpointConnections"}, describeConnections)
+	wire.Handle(r, wire.Spec{Name: "AcceptVpcEndpointConnections", Resource: "vpc-endpoint-service", Mutates: true}, acceptConnections)
+	wire.Handle(r, wire.Spec{Name: "RejectVpcEndpointConnections", Resource: "vpc-endpoint-service", Mutates: true}, rejectConnections)
 }
 
 func checkServiceItems(what string, items []string) error {
@@ -69,7 +68,7 @@ func checkCreateService(in *gen.CreateVpcEndpointServiceConfigurationRequest) er
 
 func (a *API) createService(c *action.Call, in *gen.CreateVpcEndpointServiceConfigurationRequest,
 ) (*gen.CreateVpcEndpointServiceConfigurationResult, error) {
-	if !c.Knows(11) {
+	if !c.Knows(schema.PrivateLink) {
 		return nil, store.ErrUpgrading
 	}
 	if err := checkCreateService(in); err != nil {
@@ -107,7 +106,7 @@ func putService(c *action.Call, s *model.VPCEndpointService, added []string) err
 
 func checkServiceBalancer(c *action.Call, s *model.VPCEndpointService, id string) error {
 	b := store.LoadBalancers.Get(c, id)
-	switch other := store.VPCEndpointServices.First(c, "balancer", id); {
+	switch other := store.VPCEndpointServicesByBalancer.First(c, id); {
 	case b == nil || !b.OwnedBy(c.Account, c.Region):
 		return apierr.New("InvalidParameter", "The load balancer '%s' does not exist.", apierr.Clip(id))
 	case b.Type != model.BalancerNetwork:
@@ -157,7 +156,7 @@ func deleteServices(c *action.Call, in *gen.DeleteVpcEndpointServiceConfiguratio
 	if err := checkServiceItems("endpoint services", in.ServiceIds); err != nil {
 		return nil, err
 	}
-	if err := resource.EndpointServiceKind.Check(in.ServiceIds...); err != nil {
+	if err := resource.EndpointServices.Kind.Check(in.ServiceIds...); err != nil {
 		return nil, err
 	}
 	out := &gen.DeleteVpcEndpointServiceConfigurationsResult{Unsuccessful: []*gen.UnsuccessfulItem{}}

@@ -19,13 +19,13 @@ import (
 const exclusionType = "vpc-block-public-access-exclusion"
 
 func (a *API) registerPublicAccess(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcBlockPublicAccessOptions", Resource: "vpc"}, a.describePublicAccessOptions)
-	wire.Handle(r, wire.Spec{Name: "ModifyVpcBlockPublicAccessOptions", Resource: "vpc", Mutates: true}, a.modifyPublicAccessOptions)
-	wire.Handle(r, wire.Spec{Name: "CreateVpcBlockPublicAccessExclusion", Resource: exclusionType, Mutates: true}, a.createExclusion)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcBlockPublicAccessOptions"}, a.describePublicAccessOptions)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcBlockPublicAccessOptions", Resource: "account", Mutates: true}, a.modifyPublicAccessOptions)
+	wire.Handle(r, wire.Spec{Name: "CreateVpcBlockPublicAccessExclusion", Resource: "+vpc-block-public-access-exclusion vpc subnet", Mutates: true}, a.createExclusion)
 	wire.Check(r, "CreateVpcBlockPublicAccessExclusion", checkCreateExclusion)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpcBlockPublicAccessExclusions", Resource: exclusionType}, a.describeExclusions)
-	wire.Handle(r, wire.Spec{Name: "ModifyVpcBlockPublicAccessExclusion", Resource: exclusionType, Mutates: true}, a.modifyExclusion)
-	wire.Handle(r, wire.Spec{Name: "DeleteVpcBlockPublicAccessExclusion", Resource: exclusionType, Mutates: true}, a.deleteExclusion)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpcBlockPublicAccessExclusions"}, a.describeExclusions)
+	wire.Handle(r, wire.Spec{Name: "ModifyVpcBlockPublicAccessExclusion", Resource: "vpc-block-public-access-exclusion", Mutates: true}, a.modifyExclusion)
+	wire.Handle(r, wire.Spec{Name: "DeleteVpcBlockPublicAccessExclusion", Resource: "vpc-block-public-access-exclusion", Mutates: true}, a.deleteExclusion)
 }
 
 func (a *API) describePublicAccessOptions(
@@ -90,7 +90,7 @@ func (a *API) createExclusion(
 	if err != nil {
 		return nil, err
 	}
-	if old := store.PublicAccessExclusions.First(c, "resource", excluded); old != nil {
+	if old := store.PublicAccessExclusionsByResource.First(c, excluded); old != nil {
 		return nil, apierr.New("InvalidParameterValue", "%s already has the exclusion %s. Modify that exclusion instead.", excluded, old.ID)
 	}
 	if err := a.cloud.CheckQuota(c, quotaExclusions, resource.PublicAccessExclusions.Count(c), 1); err != nil {
@@ -167,7 +167,7 @@ func (a *API) deleteExclusion(
 
 // deleteExclusionOf deletes the exclusion of a VPC or a subnet, if it has one.
 func deleteExclusionOf(c *action.Call, id string) error {
-	if e := store.PublicAccessExclusions.First(c, "resource", id); e != nil {
+	if e := store.PublicAccessExclusionsByResource.First(c, id); e != nil {
 		return store.PublicAccessExclusions.Delete(c.Tx, e.ID)
 	}
 	return nil

@@ -235,7 +235,7 @@ func checkInside(r store.Reader, t *model.RouteTable, x model.Route) error {
 	if !slices.ContainsFunc(allBlocks(v), func(p netip.Prefix) bool { return encloses(p, to) }) {
 		return nil
 	}
-	for s := range store.Subnets.By(r, "vpc", v.ID) {
+	for s := range store.SubnetsByVPC.All(r, v.ID) {
 		if s.CIDR != to && s.IPv6.CIDR != to {
 			continue
 		}
@@ -279,7 +279,7 @@ func resolveTarget(c *action.Call, t *model.RouteTable, named routeTarget) (stri
 		case p.Other(t.VPC) == nil:
 			return "", differentNetworks(table, "VPC peering connection "+id)
 		case p.State != model.PeeringActive && p.State != model.PeeringPending:
-			return "", resource.PeeringKind.NotFound(id)
+			return "", resource.Peerings.Kind.NotFound(id)
 		}
 		return id, nil
 	case "egressOnlyInternetGatewayId":
@@ -318,7 +318,7 @@ func soleInterface(c *action.Call, instance string) (*model.Interface, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Collect(store.Interfaces.By(c, "instance", i.ID))
+	all := slices.Collect(store.InterfacesByInstance.All(c, i.ID))
 	switch len(all) {
 	case 0:
 		return nil, apierr.New("InvalidInstanceID", "The instance '%s' is not in a valid state for this operation.", i.ID)

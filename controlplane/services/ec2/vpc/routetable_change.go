@@ -12,16 +12,16 @@ import (
 )
 
 func (a *API) registerRouteTableChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateRouteTable", Resource: "route-table", Mutates: true}, a.createRouteTable)
+	wire.Handle(r, wire.Spec{Name: "CreateRouteTable", Resource: "+route-table vpc", Mutates: true}, a.createRouteTable)
 	wire.Check(r, "CreateRouteTable", func(in *gen.CreateRouteTableRequest) error {
 		return resource.CheckTagSpecs(in.TagSpecifications, "route-table")
 	})
 	wire.Handle(r, wire.Spec{Name: "DeleteRouteTable", Resource: "route-table", Mutates: true}, a.deleteRouteTable)
-	wire.Handle(r, wire.Spec{Name: "AssociateRouteTable", Resource: "route-table", Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "AssociateRouteTable", Resource: "route-table subnet internet-gateway", Mutates: true,
 		Partial: "subnets only; no gateway route tables"}, a.associateRouteTable)
 	wire.Check(r, "AssociateRouteTable", checkAssociateRouteTable)
-	wire.Handle(r, wire.Spec{Name: "DisassociateRouteTable", Resource: "route-table", Mutates: true}, a.disassociateRouteTable)
-	wire.Handle(r, wire.Spec{Name: "ReplaceRouteTableAssociation", Resource: "route-table", Mutates: true}, a.replaceRouteTableAssociation)
+	wire.Handle(r, wire.Spec{Name: "DisassociateRouteTable", Resource: "route-table subnet internet-gateway", Mutates: true}, a.disassociateRouteTable)
+	wire.Handle(r, wire.Spec{Name: "ReplaceRouteTableAssociation", Resource: "route-table subnet internet-gateway", Mutates: true}, a.replaceRouteTableAssociation)
 }
 
 func (a *API) createRouteTable(c *action.Call, in *gen.CreateRouteTableRequest) (*gen.CreateRouteTableResult, error) {
@@ -33,7 +33,7 @@ func (a *API) createRouteTable(c *action.Call, in *gen.CreateRouteTableRequest) 
 	if err != nil {
 		return nil, err
 	}
-	if err := a.cloud.CheckQuota(c, quotaRouteTables, resource.Count(store.RouteTables.By(c, "vpc", v.ID), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaRouteTables, resource.Count(store.RouteTablesByVPC.All(c, v.ID), nil), 1); err != nil {
 		return nil, err
 	}
 	t := &model.RouteTable{
@@ -58,7 +58,7 @@ func (a *API) deleteRouteTable(c *action.Call, in *gen.DeleteRouteTableRequest) 
 // tableOfSubnet returns the table that a subnet is associated with and the association's
 // id; nil if the main one serves it.
 func tableOfSubnet(r store.Reader, s *model.Subnet) (*model.RouteTable, string) {
-	for t := range store.RouteTables.By(r, "vpc", s.VPC) {
+	for t := range store.RouteTablesByVPC.All(r, s.VPC) {
 		if id := t.Subnets[s.ID]; id != "" {
 			return t, id
 		}
@@ -126,7 +126,7 @@ func differentNetworks(one, other string) error {
 // FindRouteTableAssociation returns the route table and the subnet id of one of the caller's associations. The main
 // association has no subnet.
 func FindRouteTableAssociation(c *action.Call, id string) (*model.RouteTable, string, error) {
-	for t := range resource.OwnedRows(store.RouteTables)(c) {
+	for t := range resource.OwnedRows(store.RouteTablesByAccount)(c) {
 		if t.Main && t.MainID == id {
 			return t, "", nil
 		}

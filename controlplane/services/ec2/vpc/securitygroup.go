@@ -18,9 +18,9 @@ import (
 )
 
 func (a *API) registerSecurityGroups(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSecurityGroup", Resource: "security-group", Mutates: true}, a.createSecurityGroup)
+	wire.Handle(r, wire.Spec{Name: "CreateSecurityGroup", Resource: "+security-group vpc", Mutates: true}, a.createSecurityGroup)
 	wire.Check(r, "CreateSecurityGroup", checkCreateSecurityGroup)
-	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroups", Resource: "security-group"}, a.describeSecurityGroups)
+	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroups"}, a.describeSecurityGroups)
 	wire.Handle(r, wire.Spec{Name: "DeleteSecurityGroup", Resource: "security-group", Mutates: true}, a.deleteSecurityGroup)
 }
 
@@ -58,10 +58,10 @@ func (a *API) createSecurityGroup(c *action.Call, in *gen.CreateSecurityGroupReq
 		return nil, err
 	}
 	name := strings.TrimRight(*in.GroupName, " ")
-	if store.SecurityGroups.First(c, "name", store.Key(vpc.ID, name)) != nil {
+	if store.SecurityGroupsByName.First(c, store.Key(vpc.ID, name)) != nil {
 		return nil, apierr.New("InvalidGroup.Duplicate", "The security group '%s' already exists for VPC '%s'", name, vpc.ID)
 	}
-	if err := a.cloud.CheckQuota(c, quotaGroups, resource.Count(store.SecurityGroups.By(c, "vpc", vpc.ID), nil), 1); err != nil {
+	if err := a.cloud.CheckQuota(c, quotaGroups, resource.Count(store.SecurityGroupsByVPC.All(c, vpc.ID), nil), 1); err != nil {
 		return nil, err
 	}
 	tags := resource.NewTags(in.TagSpecifications, "security-group")
@@ -97,10 +97,10 @@ func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupReq
 	if g.Name == defaultGroupName {
 		return nil, apierr.New("CannotDelete", "the specified group: \"%s\" name: \"%s\" cannot be deleted by a user", g.ID, g.Name)
 	}
-	if store.Interfaces.Has(c, "group", g.ID) || store.ClientVPNEndpoints.Has(c, "group", g.ID) {
+	if store.InterfacesByGroup.Has(c, g.ID) || store.ClientVPNEndpointsByGroup.Has(c, g.ID) {
 		return nil, apierr.New("DependencyViolation", "resource %s has a dependent object", g.ID)
 	}
-	for r := range store.SecurityRules.By(c, "source", g.ID) {
+	for r := range store.SecurityRulesBySource.All(c, g.ID) {
 		if r.Group != g.ID && r.SourceVPC == "" { // a rule in a peered VPC becomes stale
 			return nil, apierr.New("DependencyViolation", "resource %s has a dependent object", g.ID)
 		}
@@ -110,7 +110,7 @@ func (a *API) deleteSecurityGroup(c *action.Call, in *gen.DeleteSecurityGroupReq
 
 // deleteGroup deletes a group with its rules.
 func deleteGroup(c *action.Call, g *model.SecurityGroup) error {
-	for r := range store.SecurityRules.By(c, "group", g.ID) {
+	for r := range store.SecurityRulesByGroup.All(c, g.ID) {
 		if err := store.SecurityRules.Delete(c.Tx, r.ID); err != nil {
 			return err
 		}
@@ -133,7 +133,7 @@ func groupFilters() resource.Fields[groupRow] {
 	for prefix, egress := range map[string]bool{"ip-permission.": false, "egress.ip-permission.": true} {
 		each := func(of func(groupRow, *model.SecurityRule) []string) func(groupRow) []string {
 			return func(g groupRow) (out []string) {
-				for r := range store.SecurityRules.By(g.Reader, "group", g.Row.ID) {
+				for r := range store.SecurityRulesByGroup.All(g.Reader, g.Row.ID) {
 					if r.Egress == egress {
 						out = append(out, of(g, r)...)
 					}
@@ -193,7 +193,7 @@ func toSecurityGroup(g groupRow) *gen.SecurityGroup {
 
 // rulesOf returns a group's rules of a direction, oldest first.
 func rulesOf(r store.Reader, group string, egress bool) []*model.SecurityRule {
-	rules := resource.Where(store.SecurityRules.By(r, "group", group), func(rule *model.SecurityRule) bool { return rule.Egress == egress })
+	rules := resource.Where(store.SecurityRulesByGroup.All(r, group), func(rule *model.SecurityRule) bool { return rule.Egress == egress })
 	return slices.SortedFunc(rules, func(x, y *model.SecurityRule) int {
 		return cmp.Or(x.Created.Compare(y.Created), cmp.Compare(x.ID, y.ID))
 	})
@@ -277,7 +277,7 @@ func groupByIDOrName(c *action.Call, id, name *string) (*model.SecurityGroup, er
 	if err != nil {
 		return nil, err
 	}
-	if g := store.SecurityGroups.First(c, "name", store.Key(vpc.ID, *name)); g != nil {
+	if g := store.SecurityGroupsByName.First(c, store.Key(vpc.ID, *name)); g != nil {
 		return g, nil
 	}
 	return nil, groupNameNotFound(*name, vpc.ID)
@@ -295,7 +295,7 @@ func (a *API) ResolveGroups(c *action.Call, vpc string, wanted, names []string) 
 			out = append(out, g.ID)
 		}
 	}
-	if err := resource.SecurityGroupKind.Check(wanted...); err != nil {
+	if err := resource.SecurityGroups.Kind.Check(wanted...); err != nil {
 		return nil, err
 	}
 	for _, id := range wanted {
@@ -309,7 +309,7 @@ func (a *API) ResolveGroups(c *action.Call, vpc string, wanted, names []string) 
 		add(g)
 	}
 	for _, name := range names {
-		g := store.SecurityGroups.First(c, "name", store.Key(vpc, name))
+		g := store.SecurityGroupsByName.First(c, store.Key(vpc, name))
 		if g == nil {
 			return nil, groupNameNotFound(name, vpc)
 		}

@@ -225,7 +225,7 @@ func parseSources(p *gen.IpPermission) ([]statedRule, error) {
 		}
 	}
 	for _, l := range p.PrefixListIds {
-		if err := resource.PrefixListKind.Check(ptr.Val(l.PrefixListId)); err != nil {
+		if err := resource.PrefixLists.Kind.Check(ptr.Val(l.PrefixListId)); err != nil {
 			return nil, err
 		}
 		if err := add(statedRule{permission: permission{list: *l.PrefixListId}}, l.Description); err != nil {
@@ -284,7 +284,7 @@ func sourceGroup(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGro
 	if user := ptr.Val(pair.UserId); user != "" && user != c.Account {
 		return nil, otherNetwork() // of another account, only the id says which VPC's it is
 	}
-	source := store.SecurityGroups.First(c, "name", store.Key(group.VPC, *pair.GroupName))
+	source := store.SecurityGroupsByName.First(c, store.Key(group.VPC, *pair.GroupName))
 	if source == nil {
 		return nil, groupNameNotFound(*pair.GroupName, group.VPC)
 	}
@@ -319,7 +319,7 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 			return source, err
 		}
 	}
-	if err := resource.SecurityGroupKind.Check(*pair.GroupId); err != nil {
+	if err := resource.SecurityGroups.Kind.Check(*pair.GroupId); err != nil {
 		return nil, err
 	}
 	source := store.SecurityGroups.Get(c, *pair.GroupId)
@@ -342,7 +342,7 @@ func sourceByID(c *action.Call, group *model.SecurityGroup, pair *gen.UserIdGrou
 // changed last, or nil.
 func peeringBetween(r store.Reader, one, other string) *model.Peering {
 	var found *model.Peering
-	for p := range store.Peerings.By(r, "vpc", one) {
+	for p := range store.PeeringsByVPC.All(r, one) {
 		if side := p.Other(one); side == nil || side.VPC != other {
 			continue
 		}

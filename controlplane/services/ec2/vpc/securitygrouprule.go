@@ -17,19 +17,16 @@ import (
 )
 
 func (a *API) registerSecurityRules(r *wire.Registry[*action.Call]) {
-	spec := func(name string) wire.Spec {
-		return wire.Spec{Name: name, Resource: "security-group-rule", Mutates: true}
-	}
-	wire.Handle(r, spec("AuthorizeSecurityGroupIngress"), a.authorizeIngress)
+	wire.Handle(r, wire.Spec{Name: "AuthorizeSecurityGroupIngress", Resource: "security-group ?security-group-rule", Mutates: true}, a.authorizeIngress)
 	wire.Check(r, "AuthorizeSecurityGroupIngress", resource.Parses(ingressRules))
-	wire.Handle(r, spec("AuthorizeSecurityGroupEgress"), a.authorizeEgress)
+	wire.Handle(r, wire.Spec{Name: "AuthorizeSecurityGroupEgress", Resource: "security-group ?security-group-rule", Mutates: true}, a.authorizeEgress)
 	wire.Check(r, "AuthorizeSecurityGroupEgress", resource.Parses(egressRules))
-	wire.Handle(r, spec("RevokeSecurityGroupIngress"), a.revokeIngress)
-	wire.Handle(r, spec("RevokeSecurityGroupEgress"), a.revokeEgress)
-	wire.Handle(r, spec("ModifySecurityGroupRules"), a.modifySecurityGroupRules)
-	wire.Handle(r, spec("UpdateSecurityGroupRuleDescriptionsIngress"), a.updateDescriptionsIngress)
-	wire.Handle(r, spec("UpdateSecurityGroupRuleDescriptionsEgress"), a.updateDescriptionsEgress)
-	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroupRules", Resource: "security-group-rule"}, a.describeSecurityGroupRules)
+	wire.Handle(r, wire.Spec{Name: "RevokeSecurityGroupIngress", Resource: "security-group", Mutates: true}, a.revokeIngress)
+	wire.Handle(r, wire.Spec{Name: "RevokeSecurityGroupEgress", Resource: "security-group", Mutates: true}, a.revokeEgress)
+	wire.Handle(r, wire.Spec{Name: "ModifySecurityGroupRules", Resource: "security-group security-group-rule prefix-list", Mutates: true}, a.modifySecurityGroupRules)
+	wire.Handle(r, wire.Spec{Name: "UpdateSecurityGroupRuleDescriptionsIngress", Resource: "security-group", Mutates: true}, a.updateDescriptionsIngress)
+	wire.Handle(r, wire.Spec{Name: "UpdateSecurityGroupRuleDescriptionsEgress", Resource: "security-group", Mutates: true}, a.updateDescriptionsEgress)
+	wire.Handle(r, wire.Spec{Name: "DescribeSecurityGroupRules"}, a.describeSecurityGroupRules)
 }
 
 // newRules are the checked rules that a request wants added.
@@ -238,14 +235,14 @@ func resolveStale(c *action.Call, g *model.SecurityGroup, wanted []statedRule, e
 
 // rulesByID finds rules of a group and direction by their ids.
 func rulesByID(c *action.Call, g *model.SecurityGroup, egress bool, wanted []string) ([]*model.SecurityRule, error) {
-	if err := resource.SecurityRuleKind.Check(wanted...); err != nil {
+	if err := resource.SecurityRules.Kind.Check(wanted...); err != nil {
 		return nil, err
 	}
 	out := make([]*model.SecurityRule, 0, len(wanted))
 	for _, id := range wanted {
 		r := store.SecurityRules.Get(c, id)
 		if r == nil || r.Group != g.ID || r.Egress != egress {
-			return nil, resource.SecurityRuleKind.NotFound(id)
+			return nil, resource.SecurityRules.Kind.NotFound(id)
 		}
 		out = append(out, r)
 	}
@@ -324,12 +321,12 @@ func (a *API) modifySecurityGroupRules(c *action.Call, in *gen.ModifySecurityGro
 	before := map[bool]ruleCount{false: countRules(c, g.ID, false), true: countRules(c, g.ID, true)}
 	for _, u := range in.SecurityGroupRules {
 		id := ptr.Val(u.SecurityGroupRuleId)
-		if err := resource.SecurityRuleKind.Check(id); err != nil {
+		if err := resource.SecurityRules.Kind.Check(id); err != nil {
 			return nil, err
 		}
 		rule := store.SecurityRules.Get(c, id)
 		if rule == nil || rule.Group != g.ID {
-			return nil, resource.SecurityRuleKind.NotFound(id)
+			return nil, resource.SecurityRules.Kind.NotFound(id)
 		}
 		if seen[id] {
 			return nil, apierr.New("InvalidParameterValue", "The same security group rule '%s' must not appear multiple times", id)
@@ -429,7 +426,7 @@ func (a *API) describeSecurityGroupRules(c *action.Call, in *gen.DescribeSecurit
 func checkGroupPatterns(values []string) error {
 	for _, v := range values {
 		if !strings.HasPrefix(v, ids.SecurityGroup+"-") && !strings.ContainsAny(v, "*?") {
-			return resource.SecurityGroupKind.Check(v)
+			return resource.SecurityGroups.Kind.Check(v)
 		}
 	}
 	return nil

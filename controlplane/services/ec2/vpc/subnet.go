@@ -129,7 +129,7 @@ func CountFreeAddresses(r store.Reader, s *model.Subnet) int {
 		return 0
 	}
 	free := int(subnetSize(s.CIDR)) - reservedFirst - reservedLast
-	return max(free-store.Interfaces.Count(r, "address", store.Key(s.ID, "")), 0)
+	return max(free-store.InterfacesByAddress.Count(r, store.Key(s.ID, "")), 0)
 }
 
 // pickAddress returns a free address of a subnet: the wanted one, or if wanted is the
@@ -167,10 +167,10 @@ func pickAddress(tx *store.Tx, s *model.Subnet, wanted netip.Addr) (netip.Addr, 
 
 // blockTaken reports whether interfaces have all 256 addresses from one on that ends in .0.
 func blockTaken(tx *store.Tx, s *model.Subnet, first netip.Addr) bool {
-	return store.Interfaces.Count(tx, "address", store.Key(s.ID, strings.TrimSuffix(first.String(), "0"))) == 256
+	return store.InterfacesByAddress.Count(tx, store.Key(s.ID, strings.TrimSuffix(first.String(), "0"))) == 256
 }
 
 func addressTaken(tx *store.Tx, s *model.Subnet, a netip.Addr) bool {
 	key := store.Key(s.ID, a.String())
-	return store.Interfaces.Has(tx, "address", key) || store.Strays.Has(tx, "address", key)
+	return store.InterfacesByAddress.Has(tx, key) || store.StraysByAddress.Has(tx, key)
 }

@@ -19,7 +19,7 @@ import (
 )
 
 func (a *API) registerSubnetChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "subnet", Mutates: true, Partial: "no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateSubnet", Resource: "+subnet vpc", Mutates: true, Partial: "no IPAM pools; an Outpost is one of the operator's LANs"}, a.createSubnet)
 	wire.Check(r, "CreateSubnet", checkCreateSubnet)
 	wire.Handle(r, wire.Spec{Name: "DeleteSubnet", Resource: "subnet", Mutates: true}, a.deleteSubnet)
 	wire.Handle(r, wire.Spec{Name: "ModifySubnetAttribute", Resource: "subnet", Mutates: true,
@@ -47,7 +47,7 @@ func (a *API) createSubnet(c *action.Call, in *gen.CreateSubnetRequest) (*gen.Cr
 	if err != nil {
 		return nil, err
 	}
-	others := slices.Collect(store.Subnets.By(c, "vpc", v.ID))
+	others := slices.Collect(store.SubnetsByVPC.All(c, v.ID))
 	var block netip.Prefix
 	if in.CidrBlock != nil {
 		if block, err = newIPv4Block(v, others, *in.CidrBlock); err != nil {
@@ -122,18 +122,18 @@ func (a *API) deleteSubnet(c *action.Call, in *gen.DeleteSubnetRequest) (*gen.De
 	if err != nil {
 		return nil, err
 	}
-	if store.Interfaces.Has(c, "subnet", s.ID) {
+	if store.InterfacesBySubnet.Has(c, s.ID) {
 		return nil, dependency("subnet", s.ID)
 	}
 	if err := deleteExclusionOf(c, s.ID); err != nil {
 		return nil, err
 	}
-	for x := range store.CIDRReservations.By(c, "subnet", s.ID) {
+	for x := range store.CIDRReservationsBySubnet.All(c, s.ID) {
 		if err := store.CIDRReservations.Delete(c.Tx, x.ID); err != nil {
 			return nil, err
 		}
 	}
-	for acl := range store.NetworkACLs.By(c, "vpc", s.VPC) {
+	for acl := range store.NetworkACLsByVPC.All(c, s.VPC) {
 		if acl.Subnets[s.ID] == "" {
 			continue
 		}

@@ -16,15 +16,15 @@ import (
 )
 
 func (a *API) registerVPCChanges(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateVpc", Resource: "vpc", Mutates: true, Partial: "no IPAM pools; an IPv6 block is a /56"}, a.createVpc)
+	wire.Handle(r, wire.Spec{Name: "CreateVpc", Resource: "+vpc", Mutates: true, Partial: "no IPAM pools; an IPv6 block is a /56"}, a.createVpc)
 	wire.Check(r, "CreateVpc", checkCreateVpc)
 	wire.Handle(r, wire.Spec{Name: "DeleteVpc", Resource: "vpc", Mutates: true}, a.deleteVpc)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcAttribute", Resource: "vpc", Mutates: true}, a.modifyVpcAttribute)
 	wire.Handle(r, wire.Spec{Name: "ModifyVpcTenancy", Resource: "vpc", Mutates: true}, a.modifyVpcTenancy)
 	wire.Handle(r, wire.Spec{Name: "AssociateVpcCidrBlock", Resource: "vpc", Mutates: true, Partial: "no IPAM pools; an IPv6 block is a /56"}, a.associateVpcCidrBlock)
 	wire.Handle(r, wire.Spec{Name: "DisassociateVpcCidrBlock", Resource: "vpc", Mutates: true}, a.disassociateVpcCidrBlock)
-	wire.Handle(r, wire.Spec{Name: "CreateDefaultVpc", Resource: "vpc", Mutates: true}, a.createDefaultVpc)
-	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "subnet", Mutates: true, Partial: "no IPv6-only subnets"}, a.createDefaultSubnet)
+	wire.Handle(r, wire.Spec{Name: "CreateDefaultVpc", Resource: "account", Mutates: true}, a.createDefaultVpc)
+	wire.Handle(r, wire.Spec{Name: "CreateDefaultSubnet", Resource: "account", Mutates: true, Partial: "no IPv6-only subnets"}, a.createDefaultSubnet)
 	wire.Check(r, "CreateDefaultSubnet", func(in *gen.CreateDefaultSubnetRequest) error {
 		if ptr.Val(in.Ipv6Native) {
 			return apierr.New("Unsupported", "The requested configuration is currently not supported: a default subnet cannot be "+
@@ -93,20 +93,20 @@ func dependency(noun, id string) error {
 
 // vpcInUse reports whether a VPC has anything that is not its own from the start.
 func vpcInUse(r store.Reader, v *model.VPC) bool {
-	if store.Subnets.Has(r, "vpc", v.ID) || store.Interfaces.Has(r, "vpc", v.ID) || store.VPCEndpoints.Has(r, "vpc", v.ID) ||
-		store.ClientVPNEndpoints.Has(r, "vpc", v.ID) ||
-		store.InternetGateways.Has(r, "vpc", v.ID) || store.EgressOnlyGateways.Has(r, "vpc", v.ID) || store.VPNGateways.Has(r, "vpc", v.ID) {
+	if store.SubnetsByVPC.Has(r, v.ID) || store.InterfacesByVPC.Has(r, v.ID) || store.VPCEndpointsByVPC.Has(r, v.ID) ||
+		store.ClientVPNEndpointsByVPC.Has(r, v.ID) ||
+		store.InternetGatewaysByVPC.Has(r, v.ID) || store.EgressOnlyGatewaysByVPC.Has(r, v.ID) || store.VPNGatewaysByVPC.Has(r, v.ID) {
 		return true
 	}
-	return resource.Count(store.RouteTables.By(r, "vpc", v.ID), func(t *model.RouteTable) bool { return !t.Main })+
-		resource.Count(store.NetworkACLs.By(r, "vpc", v.ID), func(n *model.NetworkACL) bool { return !n.Default })+
-		resource.Count(store.SecurityGroups.By(r, "vpc", v.ID), func(g *model.SecurityGroup) bool { return g.Name != defaultGroupName })+
-		resource.Count(store.NATGateways.By(r, "vpc", v.ID), natLives)+
-		resource.Count(store.Peerings.By(r, "vpc", v.ID), func(p *model.Peering) bool { return p.State == model.PeeringActive }) > 0
+	return resource.Count(store.RouteTablesByVPC.All(r, v.ID), func(t *model.RouteTable) bool { return !t.Main })+
+		resource.Count(store.NetworkACLsByVPC.All(r, v.ID), func(n *model.NetworkACL) bool { return !n.Default })+
+		resource.Count(store.SecurityGroupsByVPC.All(r, v.ID), func(g *model.SecurityGroup) bool { return g.Name != defaultGroupName })+
+		resource.Count(store.NATGatewaysByVPC.All(r, v.ID), natLives)+
+		resource.Count(store.PeeringsByVPC.All(r, v.ID), func(p *model.Peering) bool { return p.State == model.PeeringActive }) > 0
 }
 
 // natLives reports whether a NAT gateway counts: it works, or is to.
-func natLives(n *model.NATGateway) bool {
+func natLives(n *model.NetworkNode) bool {
 	return n.State == model.NATPending || n.State == model.NATAvailable || n.State == model.NATDeleting
 }
 
@@ -124,22 +124,22 @@ func (a *API) deleteVpc(c *action.Call, in *gen.DeleteVpcRequest) (*gen.DeleteVp
 	if err := deleteExclusionOf(c, v.ID); err != nil {
 		return nil, err
 	}
-	for t := range store.RouteTables.By(c, "vpc", v.ID) {
+	for t := range store.RouteTablesByVPC.All(c, v.ID) {
 		if err := store.RouteTables.Delete(c.Tx, t.ID); err != nil {
 			return nil, err
 		}
 	}
-	for n := range store.NetworkACLs.By(c, "vpc", v.ID) {
+	for n := range store.NetworkACLsByVPC.All(c, v.ID) {
 		if err := store.NetworkACLs.Delete(c.Tx, n.ID); err != nil {
 			return nil, err
 		}
 	}
-	for g := range store.SecurityGroups.By(c, "vpc", v.ID) {
+	for g := range store.SecurityGroupsByVPC.All(c, v.ID) {
 		if err := deleteGroup(c, g); err != nil {
 			return nil, err
 		}
 	}
-	for p := range store.Peerings.By(c, "vpc", v.ID) {
+	for p := range store.PeeringsByVPC.All(c, v.ID) {
 		if p.State == model.PeeringPending {
 			if err := endPeering(c, p, model.PeeringDeleted, "Deleted with VPC "+v.ID); err != nil {
 				return nil, err
@@ -231,7 +231,7 @@ func (a *API) associateVpcCidrBlock(c *action.Call, in *gen.AssociateVpcCidrBloc
 
 // eachTable changes the routes of all of a VPC's tables.
 func eachTable(c *action.Call, vpc string, change func([]model.Route) []model.Route) error {
-	for t := range store.RouteTables.By(c, "vpc", vpc) {
+	for t := range store.RouteTablesByVPC.All(c, vpc) {
 		next := *t
 		next.Routes = change(slices.Clone(t.Routes))
 		if err := store.RouteTables.Put(c.Tx, &next); err != nil {
@@ -243,7 +243,7 @@ func eachTable(c *action.Call, vpc string, change func([]model.Route) []model.Ro
 
 func (a *API) disassociateVpcCidrBlock(c *action.Call, in *gen.DisassociateVpcCidrBlockRequest) (*gen.DisassociateVpcCidrBlockResult, error) {
 	id := *in.AssociationId
-	for v := range resource.OwnedRows(store.VPCs)(c) {
+	for v := range resource.OwnedRows(store.VPCsByAccount)(c) {
 		if id == vpcCIDRAssociation(v) {
 			return nil, apierr.New("OperationNotPermitted", "The vpc CIDR block with association ID %s may not be disassociated. It is the primary IPv4 CIDR block of the VPC", id)
 		}
@@ -255,7 +255,7 @@ func (a *API) disassociateVpcCidrBlock(c *action.Call, in *gen.DisassociateVpcCi
 			continue
 		}
 		gone := v.Secondary[k]
-		for s := range store.Subnets.By(c, "vpc", v.ID) {
+		for s := range store.SubnetsByVPC.All(c, v.ID) {
 			if gone.CIDR.Overlaps(s.CIDR) {
 				return nil, apierr.New("InvalidCidrBlock.InUse", "The vpc %s currently has a subnet %s within CIDR block %s", v.ID, s.ID, gone.CIDR)
 			}
@@ -309,7 +309,7 @@ func (a *API) createDefaultSubnet(c *action.Call, in *gen.CreateDefaultSubnetReq
 		return nil, apierr.New("DefaultVpcDoesNotExist", "No default VPC exists for this account in this region.")
 	}
 	var taken []netip.Prefix
-	for s := range store.Subnets.By(c, "vpc", v.ID) {
+	for s := range store.SubnetsByVPC.All(c, v.ID) {
 		if s.Default && s.Zone == zone {
 			return nil, apierr.New("DefaultSubnetAlreadyExistsInAvailabilityZone", "'%s' is already the default subnet in %s.", s.ID, zone)
 		}

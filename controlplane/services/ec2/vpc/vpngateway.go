@@ -21,16 +21,16 @@ const (
 )
 
 func (a *API) registerVPNGateways(r *wire.Registry[*action.Call]) {
-	wire.Handle(r, wire.Spec{Name: "CreateVpnGateway", Resource: "vpn-gateway", Mutates: true,
+	wire.Handle(r, wire.Spec{Name: "CreateVpnGateway", Resource: "+vpn-gateway", Mutates: true,
 		Partial: "there are no VPN connections, so the gateway drops all packets"}, a.createVPNGateway)
 	wire.Check(r, "CreateVpnGateway", checkCreateVPNGateway)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpnGateways", Resource: "vpn-gateway"}, a.describeVPNGateways)
-	wire.Handle(r, wire.Spec{Name: "AttachVpnGateway", Resource: "vpn-gateway", Mutates: true}, a.attachVPNGateway)
-	wire.Handle(r, wire.Spec{Name: "DetachVpnGateway", Resource: "vpn-gateway", Mutates: true}, a.detachVPNGateway)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpnGateways"}, a.describeVPNGateways)
+	wire.Handle(r, wire.Spec{Name: "AttachVpnGateway", Resource: "vpn-gateway vpc", Mutates: true}, a.attachVPNGateway)
+	wire.Handle(r, wire.Spec{Name: "DetachVpnGateway", Resource: "vpn-gateway vpc", Mutates: true}, a.detachVPNGateway)
 	wire.Handle(r, wire.Spec{Name: "DeleteVpnGateway", Resource: "vpn-gateway", Mutates: true}, a.deleteVPNGateway)
-	wire.Handle(r, wire.Spec{Name: "EnableVgwRoutePropagation", Resource: "route-table", Mutates: true}, a.enableRoutePropagation)
-	wire.Handle(r, wire.Spec{Name: "DisableVgwRoutePropagation", Resource: "route-table", Mutates: true}, a.disableRoutePropagation)
-	wire.Handle(r, wire.Spec{Name: "DescribeVpnConnections", Resource: "vpn-connection",
+	wire.Handle(r, wire.Spec{Name: "EnableVgwRoutePropagation", Resource: "route-table vpn-gateway", Mutates: true}, a.enableRoutePropagation)
+	wire.Handle(r, wire.Spec{Name: "DisableVgwRoutePropagation", Resource: "route-table vpn-gateway", Mutates: true}, a.disableRoutePropagation)
+	wire.Handle(r, wire.Spec{Name: "DescribeVpnConnections",
 		Partial: "the list is always empty"}, a.describeVPNConnections)
 }
 
@@ -116,7 +116,7 @@ func (a *API) attachVPNGateway(c *action.Call, in *gen.AttachVpnGatewayRequest) 
 		return out, nil
 	case g.VPC != "":
 		return nil, apierr.New("VpnGatewayAttachmentLimitExceeded", "The gateway %s is already attached to %s. Detach it first.", g.ID, g.VPC)
-	case store.VPNGateways.Has(c, "vpc", v.ID):
+	case store.VPNGatewaysByVPC.Has(c, v.ID):
 		return nil, apierr.New("VpnGatewayAttachmentLimitExceeded", "The VPC %s already has a virtual private gateway. Detach it first.", v.ID)
 	}
 	next := *g
@@ -146,7 +146,7 @@ func (a *API) deleteVPNGateway(c *action.Call, in *gen.DeleteVpnGatewayRequest) 
 	if g.VPC != "" {
 		return nil, apierr.New("IncorrectState", "The gateway %s is attached to %s. Detach it before you delete it.", g.ID, g.VPC)
 	}
-	for t := range resource.OwnedRows(store.RouteTables)(c) {
+	for t := range resource.OwnedRows(store.RouteTablesByAccount)(c) {
 		if err := endPropagation(c, t, g.ID); err != nil {
 			return nil, err
 		}

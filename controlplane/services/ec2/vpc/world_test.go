@@ -54,7 +54,7 @@ func (w *world) otherVPC() (vpc, group string) {
 		vpc = n.vpc.ID
 		return n.makeGroup()
 	})
-	return vpc, store.SecurityGroups.First(w.DB.Stale(), "name", store.Key(vpc, "default")).ID
+	return vpc, store.SecurityGroupsByName.First(w.DB.Stale(), store.Key(vpc, "default")).ID
 }
 
 // eni makes an interface in a subnet, with an instance if it is to be attached.

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -128,7 +129,7 @@ const principal = "jobs.mica"
 
 // WithToken returns the caller's job that began with a client token, or nil.
 func WithToken(c *action.Call, token string) *model.Job {
-	for j := range store.Jobs.By(c, "account", c.Account) {
+	for j := range store.JobsByAccount.All(c, c.Account) {
 		if token != "" && j.Token == token && j.Region == c.Region && j.User == c.Identity.ARN() {
 			return j
 		}
@@ -138,15 +139,15 @@ func WithToken(c *action.Call, token string) *model.Job {
 
 // Admit returns an error if a plan cannot begin now, because of other jobs.
 func Admit(c *action.Call, p *Plan) error {
-	if !c.Knows(13) {
+	if !c.Knows(schema.Jobs) {
 		return store.ErrUpgrading
 	}
 	for _, lock := range p.Locks {
-		if other := store.Jobs.First(c, "lock", lock); other != nil {
+		if other := store.JobsByLock.First(c, lock); other != nil {
 			return apierr.New("ConflictException", "The %s %s of %s is in progress. Try again when it has ended.", other.Kind, other.ID, other.Subject)
 		}
 	}
-	if active := len(slices.Collect(store.Jobs.By(c, "active", c.Account))); active >= maxActive {
+	if active := len(slices.Collect(store.JobsByActive.All(c, c.Account))); active >= maxActive {
 		return apierr.New("ServiceQuotaExceededException", "This account already runs %d jobs. Try again when one has ended.", active)
 	}
 	return nil
@@ -179,7 +180,7 @@ func arnOf(j *model.Job) string { return j.ARNOf("jobs", "job/"+j.ID) }
 
 // forgetOldest makes room for one more job in the caller's account.
 func forgetOldest(c *action.Call) error {
-	ended := slices.DeleteFunc(slices.Collect(store.Jobs.By(c, "account", c.Account)), (*model.Job).Active)
+	ended := slices.DeleteFunc(slices.Collect(store.JobsByAccount.All(c, c.Account)), (*model.Job).Active)
 	if len(ended) < maxKept {
 		return nil
 	}

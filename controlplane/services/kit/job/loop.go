@@ -107,7 +107,7 @@ func (e *Engine) prepare(ctx context.Context, v store.View, id string) *preparat
 func (e *Engine) attempt(ctx context.Context, tx *store.Tx, j *model.Job, ahead *preparation) error {
 	n := current(j)
 	do, who := e.step(j, n).Do, j.Delegation
-	if j.State == model.JobUndoing { // losing a permission must not leave a job half done (ADR 228)
+	if j.State == model.JobUndoing { // losing a permission must not leave a job half done
 		do, who = e.step(j, n).Undo, model.Delegation{}
 	}
 	call, err := e.Env.ActFor(ctx, tx, j.Owned, who, arnOf(j))

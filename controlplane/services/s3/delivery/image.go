@@ -25,7 +25,7 @@ func GrantImage(env *kit.Env, c *action.Call, permission string, b *model.Bucket
 	if err := objects.CheckKey(key); err != nil {
 		return g, apierr.New("InvalidParameterValue", "%s", apierr.From(err).Message)
 	}
-	if found := store.Identities.First(c, "name", store.IAMName(c.Account, model.IAMRole, role)); found != nil {
+	if found := store.IdentitiesByName.First(c, store.IAMName(c.Account, model.IAMRole, role)); found != nil {
 		role = found.ARN()
 	} else if role != "" && !arn.Is(role) {
 		role = arn.IAM(c.Account, "role/"+role)

@@ -105,7 +105,7 @@ func TestStrangerCannotTakeOverAName(t *testing.T) {
 
 func TestFlowLogObjects(t *testing.T) {
 	c := newCloud(t)
-	c.Vars["vpc"] = store.VPCs.First(c.DB.Stale(), "account", account).ID
+	c.Vars["vpc"] = store.VPCsByAccount.First(c.DB.Stale(), account).ID
 	const (
 		create = `ec2:CreateFlowLogs {"ResourceType":"VPC","ResourceId":["$vpc"],"TrafficType":"ALL","LogDestinationType":"s3",
 			"LogDestination":"arn:aws:s3:::%s"%s}`

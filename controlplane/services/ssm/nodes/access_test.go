@@ -54,7 +54,7 @@ func TestOtherAccountsAndRegionsSeeNothing(t *testing.T) {
 		other.Do(`TerminateSession {"SessionId":"$session"}`)
 	}
 	f.loop("ssm-associations")
-	if n := store.Invocations.Count(f.DB.Stale(), "owner", ""); n != 1 {
+	if n := store.InvocationsByOwner.Count(f.DB.Stale(), ""); n != 1 {
 		t.Errorf("there are %d invocations, want only the owner's", n)
 	}
 	f.Do(`DescribeSessions {"State":"Active"}`).Want("Sessions.#", "1")

@@ -24,7 +24,7 @@ const shortestInterval = 30 * time.Minute
 func associationARN(a *model.SSMAssociation) string { return a.ARNOf("ssm", "association/"+a.ID) }
 
 func associations(c *action.Call) iter.Seq[*model.SSMAssociation] {
-	return store.SSMAssociations.By(c, "owner", ownerKey(c.Owner()))
+	return store.SSMAssociationsByOwner.All(c, ownerKey(c.Owner()))
 }
 
 func findAssociation(c *action.Call, id string) (*model.SSMAssociation, error) {
@@ -77,7 +77,7 @@ func checkSchedule(a *model.SSMAssociation, now time.Time) (first time.Time, err
 }
 
 func (s *service) createAssociation(c *action.Call, in *ssm.CreateAssociationRequest) (*ssm.CreateAssociationResult, error) {
-	if err := s.checkQuota(c, &quotaAssociations, store.SSMAssociations.Count(c, "owner", ownerKey(c.Owner()))); err != nil {
+	if err := s.checkQuota(c, &quotaAssociations, store.SSMAssociationsByOwner.Count(c, ownerKey(c.Owner()))); err != nil {
 		return nil, err
 	}
 	tags, err := tagRule.Add(nil, in.RequestTags())
@@ -149,14 +149,14 @@ func (s *service) saveAssociation(c *action.Call, a *model.SSMAssociation) (out 
 		return nil, err
 	}
 	a.Version, a.Updated, a.Problem = a.Version+1, c.Now(), ""
-	if err := deleteResults(c.Tx, "association", a.ID); err != nil {
+	if err := deleteResults(c.Tx, store.AssociationResultsByAssociation, a.ID); err != nil {
 		return nil, err
 	}
 	return associationOf(c, a), store.SSMAssociations.Put(c.Tx, a)
 }
 
-func deleteResults(tx *store.Tx, index, key string) (err error) {
-	for r := range store.AssociationResults.By(tx, index, key) {
+func deleteResults(tx *store.Tx, index *store.Index[*model.AssociationResult], key string) (err error) {
+	for r := range index.All(tx, key) {
 		err = cmp.Or(err, store.AssociationResults.Delete(tx, r.ID))
 	}
 	return err
@@ -167,7 +167,7 @@ func deleteAssociation(c *action.Call, in *ssm.DeleteAssociationRequest) (*ssm.D
 	if err != nil {
 		return nil, err
 	}
-	return nil, cmp.Or(deleteResults(c.Tx, "association", a.ID), store.SSMAssociations.Delete(c.Tx, a.ID))
+	return nil, cmp.Or(deleteResults(c.Tx, store.AssociationResultsByAssociation, a.ID), store.SSMAssociations.Delete(c.Tx, a.ID))
 }
 
 func startAssociationsOnce(c *action.Call, in *ssm.StartAssociationsOnceRequest) (*ssm.StartAssociationsOnceResult, error) {

@@ -30,7 +30,7 @@ func associationStatus(s model.RunStatus) string {
 
 func overview(r store.Reader, a *model.SSMAssociation) *ssm.AssociationOverview {
 	counts, status := map[string]int64{}, "Success"
-	for result := range store.AssociationResults.By(r, "association", a.ID) {
+	for result := range store.AssociationResultsByAssociation.All(r, a.ID) {
 		counts[associationStatus(result.Status)]++
 	}
 	switch {

@@ -95,7 +95,7 @@ func (s *service) execute(ctx context.Context, tx *store.Tx, id string, now time
 	if scheduled {
 		next.Due, _ = nextRun(a.Schedule, now) // checked when it was saved
 		// A target that is offline now is left without a result, so it catches up when it returns.
-		if err := deleteResults(tx, "association", id); err != nil {
+		if err := deleteResults(tx, store.AssociationResultsByAssociation, id); err != nil {
 			return err
 		}
 	}

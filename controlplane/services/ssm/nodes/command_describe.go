@@ -94,7 +94,7 @@ func (l listed) key() string { return commandKey(l.cmd) + ptr.Val(l.inv).Instanc
 // commands returns the caller's commands, newest first, or only the command with an ID.
 func commands(c *action.Call, id *string) iter.Seq[*model.Command] {
 	if id == nil {
-		return store.Commands.Prefix(c, "newest", store.Key(c.Account, c.Region, ""))
+		return store.CommandsByNewest.Prefix(c, store.Key(c.Account, c.Region, ""))
 	}
 	return func(yield func(*model.Command) bool) {
 		if cmd, err := findCommand(c, *id); err == nil {

@@ -31,7 +31,7 @@ func TestACommandReturnsItsOutputAndExitCode(t *testing.T) {
 	f.Do(`ListCommands {"NextToken":%q}`, next).Want("Commands.#", "1").Want("Commands.0.Status", "Failed")
 	f.ahead = 31 * 24 * time.Hour
 	f.loop("ssm-history")
-	if v := f.DB.Stale(); store.StepOutputs.Count(v, "block", "")+store.Invocations.Count(v, "owner", "")+store.Commands.Count(v, "ended", "") > 0 {
+	if v := f.DB.Stale(); store.StepOutputsByBlock.Count(v, "")+store.InvocationsByOwner.Count(v, "")+store.CommandsByEnded.Count(v, "") > 0 {
 		t.Error("rows are left after 31 days")
 	}
 }

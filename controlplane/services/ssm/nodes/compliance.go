@@ -50,7 +50,7 @@ func (a *assessment) add(x *ssm.ComplianceItem, ok bool, command string, at time
 
 func assessAssociations(r store.Reader, instance string) *assessment {
 	out := &assessment{instance: instance, kind: "Association"}
-	for result := range store.AssociationResults.By(r, "instance", instance) {
+	for result := range store.AssociationResultsByInstance.All(r, instance) {
 		if a := store.SSMAssociations.Get(r, result.Association); final(result.Status) {
 			out.add(&ssm.ComplianceItem{
 				Id: &a.ID, Title: &a.Name, Severity: new(cmp.Or(a.Severity, unspecified)),
@@ -77,7 +77,7 @@ func assessPatches(r store.Reader, instance string) *assessment {
 func assessments(c *action.Call, key string, only []string) iter.Seq[*assessment] {
 	from, _, _ := strings.Cut(key, store.Key("", ""))
 	return func(yield func(*assessment) bool) {
-		for n := range store.ManagedNodes.ByFrom(c, "owner", ownerKey(c.Owner()), from) {
+		for n := range store.ManagedNodesByOwner.From(c, ownerKey(c.Owner()), from) {
 			if len(only) > 0 && !slices.Contains(only, n.ID) {
 				continue
 			}

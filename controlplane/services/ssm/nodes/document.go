@@ -80,7 +80,7 @@ func versions(r store.Reader, d *model.SSMDocument) iter.Seq[*model.SSMDocumentV
 		_, content, _ := document.Builtin(d.Name)
 		return slices.Values([]*model.SSMDocumentVersion{{ID: d.Name, Number: 1, Format: "YAML", Content: content}})
 	}
-	return store.SSMDocumentVersions.Prefix(r, "id", store.Key(d.ID, ""))
+	return store.SSMDocumentVersions.Prefix(r, store.Key(d.ID, ""))
 }
 
 // findVersion selects by a number, $LATEST or $DEFAULT, and by a version's name. Without either, it returns the default.
@@ -122,7 +122,7 @@ func (s *service) createDocument(c *action.Call, in *ssm.CreateDocumentRequest) 
 	if store.SSMDocuments.Get(c, d.ID) != nil {
 		return nil, apierr.New("DocumentAlreadyExists", "The document %s already exists.", d.Name)
 	}
-	err := s.checkQuota(c, &quotaDocuments, store.SSMDocuments.Count(c, "key", store.Key(c.Account, c.Region, "")))
+	err := s.checkQuota(c, &quotaDocuments, store.SSMDocumentsByKey.Count(c, store.Key(c.Account, c.Region, "")))
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +167,7 @@ func addVersion(c *action.Call, d model.SSMDocument, v *model.SSMDocumentVersion
 		return nil, apierr.New("MaxDocumentSizeExceeded", "A document can have at most %d KiB.", document.MaxSize>>10)
 	case !validVersion.MatchString(v.Name):
 		return nil, invalid("VersionName must have at most 128 letters, digits and _.-")
-	case store.SSMDocumentVersions.Count(c, "key", store.Key(c.Account, c.Region, "")) >= maxVersions:
+	case store.SSMDocumentVersionsByKey.Count(c, store.Key(c.Account, c.Region, "")) >= maxVersions:
 		return nil, apierr.New("DocumentVersionLimitExceeded", "Your documents have %d versions in total. Delete some versions first.", maxVersions)
 	}
 	parsed, err := document.Parse(d.Type, v.Format, v.Content)

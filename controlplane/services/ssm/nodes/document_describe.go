@@ -93,7 +93,7 @@ func documentFilter(c *action.Call, in *ssm.ListDocumentsRequest) *filter[*model
 }
 
 func listDocuments(c *action.Call, in *ssm.ListDocumentsRequest) (*ssm.ListDocumentsResult, error) {
-	all := slices.Collect(store.SSMDocuments.Prefix(c, "id", store.Key(c.Account, c.Region, "")))
+	all := slices.Collect(store.SSMDocuments.Prefix(c, store.Key(c.Account, c.Region, "")))
 	for _, name := range document.Builtins() {
 		if d, err := findDocument(c, name); err == nil && d.ID == "" {
 			all = append(all, d)

@@ -51,9 +51,9 @@ func historyLoop() reconcile.Loop {
 }
 
 func pruneCommands(tx *store.Tx, o model.Owned, now time.Time) (err error) {
-	for cmd := range store.Commands.Prefix(tx, "ended", finished(o)) {
-		if now.Sub(cmd.Ended) < keepFor && store.Commands.Count(tx, "ended", finished(o)) <= keptCommands &&
-			store.Invocations.Count(tx, "owner", ownerKey(o)) <= keptInvocations {
+	for cmd := range store.CommandsByEnded.Prefix(tx, finished(o)) {
+		if now.Sub(cmd.Ended) < keepFor && store.CommandsByEnded.Count(tx, finished(o)) <= keptCommands &&
+			store.InvocationsByOwner.Count(tx, ownerKey(o)) <= keptInvocations {
 			break
 		}
 		for inv := range invocations(tx, cmd.ID) {
@@ -68,8 +68,8 @@ func pruneCommands(tx *store.Tx, o model.Owned, now time.Time) (err error) {
 }
 
 func pruneSessions(tx *store.Tx, o model.Owned, now time.Time) (err error) {
-	for row := range store.SSMSessions.Prefix(tx, "ended", finished(o)) {
-		if now.Sub(row.Ended) < keepFor && store.SSMSessions.Count(tx, "ended", finished(o)) <= keptSessions {
+	for row := range store.SSMSessionsByEnded.Prefix(tx, finished(o)) {
+		if now.Sub(row.Ended) < keepFor && store.SSMSessionsByEnded.Count(tx, finished(o)) <= keptSessions {
 			break
 		}
 		err = cmp.Or(err, store.SSMSessions.Delete(tx, row.ID))

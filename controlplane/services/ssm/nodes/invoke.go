@@ -67,7 +67,7 @@ func (s *service) invocationLoop() reconcile.Loop {
 		Name: "ssm-invocations", Do: s.invoke, Rarely: 30, Workers: pollWorkers,
 		Account: store.Invocations.Account, Timeout: 2 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
-			return keysOf(store.Invocations.Prefix(v, "status", string(model.RunInProgress)), func(inv *model.Invocation) string { return inv.ID })
+			return keysOf(store.InvocationsByStatus.Prefix(v, string(model.RunInProgress)), func(inv *model.Invocation) string { return inv.ID })
 		},
 		Hint: func(_ store.View, w store.Write, hint func(string)) {
 			was, is, _ := store.Invocations.In(w)

@@ -142,7 +142,7 @@ func (s *service) describeInstanceInformation(
 		f.add(*x.Key, "", x.ValueSet...)
 	}
 	rows, next, err := f.page(c, in.MaxResults, in.NextToken, kit.Listing[node]{
-		Name: "DescribeInstanceInformation", Rows: store.ManagedNodes.By(c, "owner", ownerKey(c.Owner())), Key: func(n node) string { return n.ID },
+		Name: "DescribeInstanceInformation", Rows: store.ManagedNodesByOwner.All(c, ownerKey(c.Owner())), Key: func(n node) string { return n.ID },
 	})
 	return &ssm.DescribeInstanceInformationResult{NextToken: next, InstanceInformationList: kit.Map(rows, func(n node) *ssm.InstanceInformation {
 		return &ssm.InstanceInformation{
@@ -154,7 +154,7 @@ func (s *service) describeInstanceInformation(
 }
 
 func privateAddress(r store.Reader, instance string) string {
-	for n := range store.Interfaces.By(r, "instance", instance) {
+	for n := range store.InterfacesByInstance.All(r, instance) {
 		if n.DeviceIndex == 0 && n.PrivateIP.IsValid() {
 			return n.PrivateIP.String()
 		}

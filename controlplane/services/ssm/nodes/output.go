@@ -36,8 +36,8 @@ func (a *attempt) storeOutput(tx *store.Tx) error {
 	}
 	row.Blocks = uint8((len(row.Stdout)+len(row.Stderr))/outputBlock + 1)
 	account := store.Key(row.Account, "")
-	for old := range store.StepOutputs.Prefix(tx, "block", account) {
-		if store.StepOutputs.Count(tx, "block", account)+int(row.Blocks) <= maxOutputBlocks {
+	for old := range store.StepOutputsByBlock.Prefix(tx, account) {
+		if store.StepOutputsByBlock.Count(tx, account)+int(row.Blocks) <= maxOutputBlocks {
 			break
 		}
 		if err := store.StepOutputs.Delete(tx, old.ID); err != nil {
@@ -92,7 +92,7 @@ func (s *service) prepareStream(ctx context.Context, tx *store.Tx, a *attempt, s
 		return errNoInstance
 	}
 	c, err := s.asInstance(ctx, tx, i)
-	if err == nil && !store.LogGroups.Has(tx, "name", store.Key(i.Account, i.Region, *group)) {
+	if err == nil && !store.LogGroupsByName.Has(tx, store.Key(i.Account, i.Region, *group)) {
 		_, err = s.env.Run(c, "logs:CreateLogGroup", &logsapi.CreateLogGroupRequest{LogGroupName: group})
 	}
 	if err == nil {

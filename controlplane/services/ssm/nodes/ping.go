@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/guest/guestexec"
@@ -25,7 +26,7 @@ func (s *service) pingLoop() reconcile.Loop {
 		Account: store.Instances.Account, Timeout: 3 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			keys := map[string]bool{}
-			for i := range store.Instances.Prefix(v, "profile", "") {
+			for i := range store.InstancesByProfile.Prefix(v, "") {
 				keys[i.ID] = true
 			}
 			for n := range store.ManagedNodes.List(v) {
@@ -41,7 +42,7 @@ func (s *service) ping(ctx context.Context, db store.DB, id string, now time.Tim
 	i, was := store.Instances.Get(v, id), store.ManagedNodes.Get(v, id)
 	b, err := s.reachable(ctx, v.ReadOnly(), i)
 	switch {
-	case !v.Knows(11), was == nil && err != nil:
+	case !v.Knows(schema.ManagedNodes), was == nil && err != nil:
 		return 0, nil
 	case terminated(i):
 		return 0, db.Update(ctx, meta, func(tx *store.Tx) error { return forgetNode(tx, id) })
@@ -80,6 +81,6 @@ func (s *service) identify(ctx context.Context, b *model.Boot, n *model.ManagedN
 
 func forgetNode(tx *store.Tx, id string) error {
 	return errors.Join(
-		store.ManagedNodes.Delete(tx, id), store.Inventories.Delete(tx, id), store.PatchStates.Delete(tx, id), deleteResults(tx, "instance", id),
+		store.ManagedNodes.Delete(tx, id), store.Inventories.Delete(tx, id), store.PatchStates.Delete(tx, id), deleteResults(tx, store.AssociationResultsByInstance, id),
 	)
 }

@@ -16,17 +16,17 @@ var failures = []model.RunStatus{model.RunFailed, model.RunExecutionTimedOut, mo
 func final(s model.RunStatus) bool { return s != model.RunPending && s != model.RunInProgress }
 
 func invocations(r store.Reader, command string) iter.Seq[*model.Invocation] {
-	return store.Invocations.By(r, "command", command)
+	return store.InvocationsByCommand.All(r, command)
 }
 
 func targetCount(r store.Reader, cmd *model.Command) int {
-	return store.Invocations.Count(r, "command", cmd.ID)
+	return store.InvocationsByCommand.Count(r, cmd.ID)
 }
 
 // count returns how many of a command's invocations have one of some statuses.
 func count(r store.Reader, cmd *model.Command, statuses ...model.RunStatus) (n int) {
 	for _, status := range statuses {
-		n += store.Invocations.Count(r, "status", store.Key(string(status), cmd.ID))
+		n += store.InvocationsByStatus.Count(r, store.Key(string(status), cmd.ID))
 	}
 	return n
 }
@@ -96,7 +96,7 @@ func advance(tx *store.Tx, cmd *model.Command) error {
 	total := targetCount(tx, cmd)
 	exceeded := count(tx, cmd, failures...) > share(cmd.MaxErrors, total)
 	free := max(share(cmd.MaxConcurrency, total), 1) - count(tx, cmd, model.RunInProgress)
-	for inv := range store.Invocations.By(tx, "status", store.Key(string(model.RunPending), cmd.ID)) {
+	for inv := range store.InvocationsByStatus.All(tx, store.Key(string(model.RunPending), cmd.ID)) {
 		next := edit(inv)
 		next.Status, next.StartBy = model.RunInProgress, cmd.Requested.Add(cmd.Delivery)
 		if cmd.Association != "" { // it has no TimeoutSeconds that could allow for a long queue

@@ -63,7 +63,7 @@ func callerOf(c *action.Call) (name, id string) {
 	case who.IsRoot():
 		return "root", c.Account
 	}
-	row := ptr.Val(store.Identities.First(c, "name", store.IAMName(c.Account, model.IAMUser, who.User)))
+	row := ptr.Val(store.IdentitiesByName.First(c, store.IAMName(c.Account, model.IAMUser, who.User)))
 	return row.Name, row.ID
 }
 
@@ -82,7 +82,7 @@ func (s *service) startSession(c *action.Call, in *ssm.StartSessionRequest) (*ss
 	if err := s.acceptsSessions(c, *in.Target); err != nil {
 		return nil, apierr.New("TargetNotConnected", "%s is not connected: %v.", apierr.Clip(*in.Target), err)
 	}
-	if err := s.checkQuota(c, &quotaSessions, store.SSMSessions.Count(c, "ended", unfinished(c.Owner()))); err != nil {
+	if err := s.checkQuota(c, &quotaSessions, store.SSMSessionsByEnded.Count(c, unfinished(c.Owner()))); err != nil {
 		return nil, err
 	}
 	name, callerID := callerOf(c)
@@ -139,7 +139,7 @@ func describeSessions(c *action.Call, in *ssm.DescribeSessionsRequest) (*ssm.Des
 		}
 	}
 	rows, next, err := f.page(c, in.MaxResults, in.NextToken, kit.Listing[row]{
-		Name: "DescribeSessions", Rows: store.SSMSessions.Prefix(c, "newest", store.Key(c.Account, c.Region, "")),
+		Name: "DescribeSessions", Rows: store.SSMSessionsByNewest.Prefix(c, store.Key(c.Account, c.Region, "")),
 		Key: func(r row) string { return store.NewestFirst(r.Started, r.ID) },
 	})
 	return &ssm.DescribeSessionsResponse{NextToken: next, Sessions: kit.Map(rows, func(r row) *ssm.Session {
@@ -159,7 +159,7 @@ func (s *service) sessionLoop() reconcile.Loop {
 	return reconcile.Loop{
 		Name: "ssm-sessions", Rarely: 15,
 		Keys: func(v store.View) iter.Seq[string] {
-			return keysOf(store.SSMSessions.Prefix(v, "ended", "no"), func(r *model.SSMSession) string { return r.ID })
+			return keysOf(store.SSMSessionsByEnded.Prefix(v, "no"), func(r *model.SSMSession) string { return r.ID })
 		},
 		Do: func(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 			if !abandoned(store.SSMSessions.Get(db.Stale(), id), now) {

@@ -47,10 +47,10 @@ func tagList(tags model.Tags) []*ssm.Tag {
 
 // ListTagged adds the caller's documents and associations for the tagging API.
 func ListTagged(c *action.Call, all kit.Tagged) {
-	for d := range store.SSMDocuments.Prefix(c, "key", store.Key(c.Account, c.Region, "")) {
+	for d := range store.SSMDocumentsByKey.Prefix(c, store.Key(c.Account, c.Region, "")) {
 		all[c.ARN("ssm", "document/"+d.Name)] = d.Tags
 	}
-	for a := range store.SSMAssociations.By(c, "owner", store.Key(c.Account, c.Region)) {
+	for a := range store.SSMAssociationsByOwner.All(c, store.Key(c.Account, c.Region)) {
 		all[c.ARN("ssm", "association/"+a.ID)] = a.Tags
 	}
 }

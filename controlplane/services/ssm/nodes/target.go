@@ -87,7 +87,7 @@ func selected(r store.Reader, owner model.Owned, run model.RunRequest) (out []st
 	if out = named(run); len(out) > 0 || len(run.Targets) == 0 {
 		return out
 	}
-	for n := range store.ManagedNodes.By(r, "owner", ownerKey(owner)) {
+	for n := range store.ManagedNodesByOwner.All(r, ownerKey(owner)) {
 		i := store.Instances.Get(r, n.ID)
 		if i == nil || n.LastPing.IsZero() || n.Problem == errRole.Error() || lifecycle.State(r, i).Name != "running" {
 			continue

@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// maxDepth is beyond any tree: nodes with a quarter of their children would have 16 each.
+// maxDepth exceeds the depth of any real tree, even if its nodes are only a quarter full.
 const maxDepth = 16
 
-// Cursor goes through the entries of a tree in the order of their keys.
+// Cursor iterates over the entries of a tree in key order.
 type Cursor struct {
 	root *node
 	path [maxDepth]step
 	n    int // steps in path
 	leaf reader
-	at   int // of the entry in the leaf
+	at   int // the entry's offset in the leaf
 	end  int
 	e    slot
 	ok   bool
@@ -25,11 +25,11 @@ type step struct {
 	i int
 }
 
-// Cursor returns a cursor that is nowhere yet.
+// Cursor returns a cursor without a position. Call Seek first.
 func (t Tree) Cursor() Cursor { return Cursor{root: t.root} }
 
-// Seek goes to the first entry from a key on, and reports whether there is one. To go a
-// little forward is cheap.
+// Seek moves to the first entry whose key is not less than key, and reports whether there is one. Seeking a short
+// distance forward is cheap.
 func (c *Cursor) Seek(key string) bool {
 	if c.ok && c.ahead(key) {
 		if c.at, c.end, c.e = c.leaf.seek(key, c.at); c.at < len(c.leaf.s) {
@@ -58,7 +58,7 @@ func (c *Cursor) Seek(key string) bool {
 	return c.turn()
 }
 
-// ahead reports whether a key is in the rest of this leaf, or would be.
+// ahead reports whether a key sorts into the remaining part of the current leaf.
 func (c *Cursor) ahead(key string) bool {
 	last := c.path[c.n-1]
 	if last.i+1 >= last.len() || key >= last.seps[last.i+1] {
@@ -74,7 +74,7 @@ func (c *Cursor) enter() {
 	c.leaf = open(last.leaves[last.i])
 }
 
-// turn goes to the first entry of the next leaf.
+// turn moves to the first entry of the next leaf.
 func (c *Cursor) turn() bool {
 	c.ok = false
 	k := c.n - 1
@@ -96,7 +96,7 @@ func (c *Cursor) turn() bool {
 	return true
 }
 
-// Next goes to the next entry, and reports whether there is one.
+// Next moves to the next entry, and reports whether there is one.
 func (c *Cursor) Next() bool {
 	if !c.ok {
 		return false
@@ -112,12 +112,12 @@ func (c *Cursor) Next() bool {
 // Key returns the entry's key.
 func (c *Cursor) Key() string { return c.leaf.prefix + c.e.rest }
 
-// Is reports whether the entry has a key.
+// Is reports whether the entry's key equals key.
 func (c *Cursor) Is(key string) bool {
 	return c.ok && len(key) == len(c.leaf.prefix)+len(c.e.rest) && strings.HasPrefix(key, c.leaf.prefix) && key[len(c.leaf.prefix):] == c.e.rest
 }
 
-// After returns what the entry's key has after a prefix, and whether it begins with that.
+// After returns the entry's key without a prefix, and reports whether the key has that prefix.
 func (c *Cursor) After(prefix string) (string, bool) {
 	p := c.leaf.prefix
 	if len(prefix) >= len(p) {
@@ -135,7 +135,7 @@ func (c *Cursor) After(prefix string) (string, bool) {
 // Value appends the entry's value to dst.
 func (c *Cursor) Value(dst []byte) []byte { return c.leaf.appendValue(dst, c.at, c.e) }
 
-// Sample yields the first entry of every so many leaves; the value is good until the next.
+// Sample yields the first entry of every nth leaf, where n is every. A value is valid until the next iteration.
 func (t Tree) Sample(every int) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		n := 0

@@ -2,20 +2,20 @@ package tree
 
 import "encoding/binary"
 
-// A delta makes a value from another one, its base: by turns the length of new text, the
-// text, the length of a part of the base less minMatch, and where it begins, counted from
-// the end of the part before. It ends after either.
+// A delta encodes a value as its differences from a base value. It alternates between literals and copies, and can end
+// after either. A literal is a length and that many bytes. A copy is its length minus minMatch, and its offset in the
+// base relative to the end of the previous copy.
 
 const (
 	minMatch = 4
 	hashBits = 9
-	maxBase  = 1 << 12 // of a base, what parts are looked for in
+	maxBase  = 1 << 12 // matches are searched only in this many leading bytes of a base
 )
 
 // matcher finds text in a base.
 type matcher struct {
 	base string
-	at   [1 << hashBits]uint16 // one more than where text with a hash begins
+	at   [1 << hashBits]uint16 // by hash, the offset in the base plus one
 }
 
 func (m *matcher) reset(base string) {
@@ -33,7 +33,7 @@ func load(s string, i int) uint32 {
 
 func hash(s string, i int) uint32 { return load(s, i) * 2654435761 >> (32 - hashBits) }
 
-// find returns where the base has what val has at i, or -1. It looks first at likely.
+// find returns the offset in the base of the bytes at val[i:], or -1. It tries the offset likely first.
 func (m *matcher) find(val string, i, likely int) int {
 	x := load(val, i)
 	if likely+minMatch <= len(m.base) && load(m.base, likely) == x {
@@ -73,8 +73,8 @@ func (m *matcher) shrink(dst []byte, val string) []byte {
 	return dst
 }
 
-// grow appends the value that a delta makes of a base. ok is false if it makes none; what
-// checkDelta has found good always does.
+// grow applies a delta to a base, and appends the resulting value. ok is false if the delta is invalid, which is never
+// the case for a delta that checkDelta has accepted.
 func grow(dst []byte, base, delta string) (out []byte, ok bool) {
 	for p, expect := 0, 0; p < len(delta); {
 		n, q := uvarint(delta, p)
@@ -95,7 +95,7 @@ func grow(dst []byte, base, delta string) (out []byte, ok bool) {
 	return dst, true
 }
 
-// checkDelta reports whether a delta makes a value of a base of a length.
+// checkDelta reports whether a delta is valid for a base of the given length.
 func checkDelta(base int, delta string) bool {
 	for p, expect := 0, 0; p < len(delta); {
 		n, q := uvarint(delta, p)
@@ -114,7 +114,7 @@ func checkDelta(base int, delta string) bool {
 	return true
 }
 
-// part reads which part of the base comes next; next is -1 if that is not to be read.
+// part decodes the copy at p, and returns its offset and length in the base. next is -1 if the copy is malformed.
 func part(delta string, p, expect int) (from, n, next int) {
 	n, p = uvarint(delta, p)
 	if p < 0 {
@@ -131,7 +131,7 @@ func part(delta string, p, expect int) (from, n, next int) {
 	return from, n + minMatch, p
 }
 
-// uvarint reads a number below 1<<30 and returns where it ends, -1 if there is none.
+// uvarint decodes a number below 1<<30 and returns the offset after it, or -1 if the number is malformed.
 func uvarint(s string, p int) (n, next int) {
 	if p < len(s) && s[p] < 0x80 {
 		return int(s[p]), p + 1

@@ -1,11 +1,11 @@
-// Package tree is a sorted map from keys to values, both bytes, that costs little more
-// memory than the bytes: a B+tree whose leaves are single blobs. A Tree never changes and
-// is copied by assignment; an Edit makes another one of it that shares what is the same.
+// Package tree is a sorted map from byte strings to byte strings that uses little more memory than the data itself. It
+// is a B+tree in which each leaf is a single blob. A Tree is immutable and is copied by assignment. An Edit creates a
+// new Tree that shares all unmodified parts with the original.
 //
-// A leaf cuts off what all its keys begin with. Its first value stands as it is, and the
-// others as what differs from that one (delta.go): rows of a table are much alike. A leaf is
-// a string, so that nobody can write to it, and it is exactly as large as what is in it.
+// A leaf stores the common prefix of its keys once. It stores its first value in full, and the other values as deltas
+// from the first (delta.go), because the rows of a table are similar. A leaf is a string, so it is immutable and has no
+// spare capacity.
 //
-// What a Tree holds is the same whatever way it was made; how its leaves are cut is not.
-// Pack cuts leaves by the entries alone: it is for snapshots, which must be equal.
+// A Tree's content does not depend on the order of edits, but its leaf boundaries do. Pack chooses boundaries that
+// depend only on the entries. It is used for snapshots, which must be identical on all replicas.
 package tree

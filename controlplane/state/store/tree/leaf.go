@@ -6,22 +6,22 @@ import (
 	"strings"
 )
 
-// A leaf is a byte that says whether there are values, what all keys begin with, and the
-// entries: lengths of the rest of the key and of the value, and these. Numbers are varints.
+// A leaf consists of a byte that says whether it has values, the common prefix of its keys, and the entries. An entry
+// is the length of the key's suffix, the length of the value, the suffix and the value. Lengths are varints.
 const (
 	keysOnly = 0
 	valued   = 1
 )
 
-// maxLeaf is from what size on a leaf is cut in two. One entry may be larger.
+// maxLeaf is the size above which a leaf is split. A leaf with a single entry may be larger.
 const maxLeaf = 2048
 
-// reader is a leaf, opened.
+// reader is a leaf with its header parsed.
 type reader struct {
 	s      string
 	kind   byte
 	prefix string
-	start  int    // of the entries
+	start  int    // the offset of the first entry
 	base   string // the first value
 }
 
@@ -38,10 +38,10 @@ func open(leaf string) reader {
 	return r
 }
 
-// slot is an entry as it stands in the leaf.
+// slot is an entry as the leaf stores it.
 type slot struct{ rest, value string }
 
-// entry returns the entry at p, and where the next one is.
+// entry returns the entry at offset p, and the offset of the next entry.
 func (r *reader) entry(p int) (slot, int) {
 	n, p := uvarint(r.s, p)
 	v := 0
@@ -51,8 +51,8 @@ func (r *reader) entry(p int) (slot, int) {
 	return slot{r.s[p : p+n], r.s[p+n : p+n+v]}, p + n + v
 }
 
-// rest returns what a leaf's entry would have of a key, and whether that belongs before
-// all entries (-1), after all (1), or among them.
+// rest returns a key without the leaf's prefix. The second result says whether the key sorts before all entries (-1),
+// after all entries (1), or has the prefix (0).
 func (r *reader) rest(key string) (string, int) {
 	if strings.HasPrefix(key, r.prefix) {
 		return key[len(r.prefix):], 0
@@ -63,7 +63,8 @@ func (r *reader) rest(key string) (string, int) {
 	return "", 1
 }
 
-// seek returns the first entry from a key on, beginning at p, and where that is, and ends.
+// seek searches from offset p for the first entry whose key is not less than key. It returns the entry's start and end
+// offsets, and the entry.
 func (r *reader) seek(key string, p int) (at, end int, e slot) {
 	rest, side := r.rest(key)
 	switch {
@@ -94,7 +95,7 @@ func (r *reader) count(p int) (n int) {
 	return n
 }
 
-// skip passes, from p on, over entries that are below a key by their first eight bytes.
+// skip advances from p past the entries whose first eight bytes sort before those of rest.
 func (r *reader) skip(rest string, p int) int {
 	if len(rest) < 8 {
 		return p
@@ -132,7 +133,7 @@ func (r *reader) appendValue(dst []byte, p int, e slot) []byte {
 	}
 	dst, ok := grow(dst, r.base, e.value)
 	if !ok {
-		panic("tree: invalid delta") // leaves are checked when they come in
+		panic("tree: invalid delta") // leaves are validated when they are loaded
 	}
 	return dst
 }
@@ -182,7 +183,7 @@ func appendSlot(dst []byte, kind byte, rest, value string) []byte {
 	return append(append(dst, rest...), value...)
 }
 
-// scratch is what making leaves needs besides them.
+// scratch holds the reusable buffers for building leaves.
 type scratch struct {
 	m     matcher
 	leaf  []byte
@@ -190,7 +191,7 @@ type scratch struct {
 	list  []entry
 }
 
-// make makes a leaf of sorted entries.
+// make builds a leaf from sorted entries.
 func (w *scratch) make(kind byte, list []entry) string {
 	prefix := list[0].key[:common(list[0].key, list[len(list)-1].key)]
 	w.leaf = appendHead(w.leaf[:0], kind, prefix)
@@ -212,16 +213,17 @@ func (w *scratch) make(kind byte, list []entry) string {
 	return string(w.leaf)
 }
 
-// piece is a leaf, and a key that is above all before it and not above any of its own.
+// piece is a leaf and its separator. The separator is greater than all keys in earlier leaves, and not greater than any
+// key in this leaf.
 type piece struct{ sep, leaf string }
 
-// cut makes as many leaves of sorted entries as they need.
+// cut splits sorted entries into as many leaves as they need.
 func (w *scratch) cut(kind byte, list []entry, sep string, appending bool, out []piece) []piece {
 	leaf := w.make(kind, list)
 	if len(leaf) <= maxLeaf || len(list) == 1 {
 		return append(out, piece{sep, leaf})
 	}
-	k := len(list) - 1 // entries that come in order leave full leaves behind
+	k := len(list) - 1 // so that inserts in key order leave full leaves behind
 	if !appending {
 		k = middle(list)
 	}
@@ -229,7 +231,7 @@ func (w *scratch) cut(kind byte, list []entry, sep string, appending bool, out [
 	return w.cut(kind, list[k:], between(list[k-1].key, list[k].key), false, out)
 }
 
-// middle returns where to cut entries so that both sides are about as large, and not empty.
+// middle returns the index that splits entries into two non-empty parts of about equal size.
 func middle(list []entry) int {
 	total, left := 0, 0
 	for _, e := range list {
@@ -243,11 +245,10 @@ func middle(list []entry) int {
 	return len(list) - 1
 }
 
-// between returns the shortest key above a and not above b.
+// between returns the shortest key that is greater than a and not greater than b.
 func between(a, b string) string { return strings.Clone(b[:common(a, b)+1]) }
 
-// put returns the leaves that take the place of one when it gets an entry, and whether its
-// key is new there.
+// put sets an entry in a leaf. It returns the leaves that replace the leaf, and whether the key is new.
 func (w *scratch) put(kind byte, leaf, key, value string, out []piece) (_ []piece, added bool) {
 	r := open(leaf)
 	if leaf != "" && strings.HasPrefix(key, r.prefix) {
@@ -289,7 +290,7 @@ func (w *scratch) put(kind byte, leaf, key, value string, out []piece) (_ []piec
 	return w.cut(kind, w.list, "", added && i == len(w.list)-1, out), added
 }
 
-// remove returns a leaf without a key, and whether it was there; "" is an empty leaf.
+// remove returns the leaf without a key, and reports whether the key existed. "" is an empty leaf.
 func (w *scratch) remove(kind byte, leaf, key string) (string, bool) {
 	r := open(leaf)
 	if leaf == "" || !strings.HasPrefix(key, r.prefix) {
@@ -308,7 +309,7 @@ func (w *scratch) remove(kind byte, leaf, key string) (string, bool) {
 	return string(w.leaf), true
 }
 
-// join returns two neighbours as one leaf, "" if that is no small one.
+// join merges two adjacent leaves. It returns "" if the result would exceed three quarters of maxLeaf.
 func (w *scratch) join(kind byte, a, b string) string {
 	if len(a)+len(b) > maxLeaf*3/4 {
 		return ""
@@ -321,11 +322,10 @@ func (w *scratch) join(kind byte, a, b string) string {
 	return leaf
 }
 
-// ErrMalformed says that bytes are no leaf.
+// ErrMalformed means that the data is not a valid leaf.
 var ErrMalformed = errors.New("malformed block")
 
-// check returns the first and the last key of what came from outside as a leaf, and how
-// many entries it has.
+// check validates a leaf from an external source. It returns the first key, the last key and the number of entries.
 func check(leaf string, kind byte) (first, last string, n int, err error) {
 	if len(leaf) < 3 || leaf[0] != kind {
 		return "", "", 0, ErrMalformed

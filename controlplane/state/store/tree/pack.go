@@ -2,25 +2,25 @@ package tree
 
 import "fmt"
 
-// Pack makes leaves of entries that come in order. Where it cuts follows from the entries
-// alone: equal entries make equal leaves.
+// Pack builds leaves from entries that are added in key order. Leaf boundaries depend only on the entries, so equal
+// entries produce equal leaves.
 type Pack struct {
 	kind  byte
 	emit  func(leaf string) error
 	w     scratch
 	list  []entry // values of all but the first are deltas
-	arena []byte  // of the deltas' bytes
+	arena []byte  // holds the deltas' bytes
 	ends  []int
-	share int // what the keys begin with
+	share int // the length of the keys' common prefix
 	size  int
 }
 
-// NewPack returns a Pack that hands leaves to emit.
+// NewPack returns a Pack that passes each finished leaf to emit.
 func NewPack(values bool, emit func(leaf string) error) *Pack {
 	return &Pack{kind: New(values).kind, emit: emit}
 }
 
-// Add adds an entry, whose key must be above the one before.
+// Add adds an entry. Its key must be greater than the previous key.
 func (p *Pack) Add(key string, value []byte) error {
 	if len(p.list) == 0 {
 		p.start(key, value)
@@ -53,7 +53,7 @@ func (p *Pack) start(key string, value []byte) {
 	}
 }
 
-// Close hands on what is left.
+// Close emits the remaining entries as a leaf.
 func (p *Pack) Close() error {
 	if len(p.list) == 0 {
 		return nil
@@ -70,7 +70,7 @@ func (p *Pack) Close() error {
 	return p.emit(string(leaf))
 }
 
-// Load makes a tree of leaves that come in order.
+// Load builds a tree from leaves that are added in key order.
 type Load struct {
 	kind   byte
 	last   string
@@ -82,10 +82,10 @@ type Load struct {
 // NewLoad returns an empty Load.
 func NewLoad(values bool) *Load { return &Load{kind: New(values).kind} }
 
-// loaded is how many children a node gets: there is room for some more.
+// loaded is the number of children of a loaded node. It leaves room for later inserts.
 const loaded = maxKids * 7 / 8
 
-// Add adds a leaf, which is checked: its keys must be in order and above those before.
+// Add validates a leaf and adds it. Its keys must be sorted, and greater than all earlier keys.
 func (l *Load) Add(leaf string) error {
 	first, last, n, err := check(leaf, l.kind)
 	if err != nil {
@@ -112,7 +112,7 @@ func (l *Load) Add(leaf string) error {
 	return nil
 }
 
-// up hands a full node to the level above it.
+// up adds a full node to the level above it.
 func (l *Load) up(level int, full *node) {
 	if l.depth == level {
 		l.levels[level] = new(node)
@@ -127,7 +127,7 @@ func (l *Load) up(level int, full *node) {
 	n.seps, n.kids, n.n = append(n.seps, full.seps[0]), append(n.kids, full), n.n+full.n
 }
 
-// Tree ends the load.
+// Tree finishes the load and returns the tree.
 func (l *Load) Tree() Tree {
 	if l.depth == 0 {
 		return Tree{kind: l.kind}

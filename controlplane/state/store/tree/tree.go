@@ -2,15 +2,14 @@ package tree
 
 import "slices"
 
-// Tree is one version of a map. It never changes, and any number of goroutines may read
-// it. New makes an empty one.
+// Tree is one version of a map. It is immutable and safe for concurrent reads. New returns an empty Tree.
 type Tree struct {
 	root *node
 	n    int
 	kind byte
 }
 
-// New returns an empty tree, of keys alone or with values.
+// New returns an empty tree. If values is false, the tree stores only keys.
 func New(values bool) Tree {
 	if values {
 		return Tree{kind: valued}
@@ -18,11 +17,11 @@ func New(values bool) Tree {
 	return Tree{kind: keysOnly}
 }
 
-// Len returns how many keys there are.
+// Len returns the number of keys.
 func (t Tree) Len() int { return t.n }
 
-// node has either leaves or nodes below it. What is below kids[i] is from seps[i] on; the
-// first separator is not looked at.
+// node has either leaves or nodes as children. All keys in child i are at least seps[i]. The first separator is
+// ignored.
 type node struct {
 	owner  *owner
 	n      int // entries below it
@@ -31,14 +30,14 @@ type node struct {
 	kids   []*node
 }
 
-// owner is whose nodes may be changed in place: those of one Edit since its last Tree.
+// owner identifies the nodes that may be modified in place: those that one Edit created since its last call of Tree.
 type owner struct{ _ byte }
 
 const maxKids = 32
 
 func (n *node) len() int { return len(n.seps) }
 
-// find returns below which child a key is.
+// find returns the index of the child whose range contains a key.
 func (n *node) find(key string) int {
 	lo, hi := 1, len(n.seps)
 	for lo < hi {
@@ -68,7 +67,7 @@ func (t Tree) Get(dst []byte, key string) ([]byte, bool) {
 	return r.appendValue(dst, at, e), true
 }
 
-// Edit makes a tree of another one. It is for one goroutine.
+// Edit derives a new tree from an existing tree. It is not safe for concurrent use.
 type Edit struct {
 	t     Tree
 	owner *owner
@@ -76,19 +75,19 @@ type Edit struct {
 	out   []piece
 }
 
-// Scratch is memory that edits use one after the other.
+// Scratch holds buffers that edits can share, one edit at a time.
 type Scratch struct{ scratch }
 
 // Edit returns an Edit that begins with t.
 func (t Tree) Edit(w *Scratch) *Edit { return &Edit{t: t, w: w} }
 
-// Tree returns the tree as it is now. It costs nothing; what is edited later is copied.
+// Tree returns the current tree. It costs nothing, because later edits copy the nodes that they modify.
 func (e *Edit) Tree() Tree {
 	e.owner = nil
 	return e.t
 }
 
-// Peek returns the tree as it is now, for use before the next Put or Delete.
+// Peek returns the current tree. The result is valid only until the next Put or Delete.
 func (e *Edit) Peek() Tree { return e.t }
 
 // own returns a node that may be changed: n, or a copy.
@@ -109,7 +108,7 @@ func (e *Edit) own(n *node) *node {
 	return c
 }
 
-// Put sets the value of a key; in a tree of keys alone the value must be empty.
+// Put sets the value of a key. In a tree that stores only keys, the value must be empty.
 func (e *Edit) Put(key, value string) {
 	if e.t.root == nil {
 		e.out, _ = e.w.put(e.t.kind, "", key, value, e.out[:0])
@@ -126,7 +125,7 @@ func (e *Edit) Put(key, value string) {
 	}
 }
 
-// sibling is the right half of a node that was cut.
+// sibling is the right half of a node that was split.
 type sibling struct {
 	sep string
 	*node
@@ -158,7 +157,7 @@ func (e *Edit) put(n *node, key, value string) (_ *node, right *sibling, added b
 	return n, right, added
 }
 
-// halve takes the right half of a node away.
+// halve splits a node, and returns its right half.
 func (e *Edit) halve(n *node) *sibling {
 	k := n.len() / 2
 	r := &sibling{n.seps[k], e.own(&node{seps: n.seps[k:], leaves: tail(n.leaves, k), kids: tail(n.kids, k)})}
@@ -181,7 +180,7 @@ func (n *node) below(i int) int {
 	return r.count(len(r.s))
 }
 
-// Rank returns how many keys are below a key.
+// Rank returns the number of keys that are less than key.
 func (t Tree) Rank(key string) (rank int) {
 	n := t.root
 	if n == nil {
@@ -208,12 +207,12 @@ func tail[T any](s []T, k int) []T {
 	return s[k:]
 }
 
-// Delete removes a key and reports whether it was there.
+// Delete removes a key and reports whether it existed.
 func (e *Edit) Delete(key string) bool {
 	if e.t.root == nil {
 		return false
 	}
-	if !e.t.Has(key) { // else what is the same would be copied
+	if !e.t.Has(key) { // avoids copying nodes that would not change
 		return false
 	}
 	root := e.remove(e.t.root, key)
@@ -224,13 +223,13 @@ func (e *Edit) Delete(key string) bool {
 	return true
 }
 
-// Has reports whether a key is there.
+// Has reports whether a key exists.
 func (t Tree) Has(key string) bool {
 	c := t.Cursor()
 	return c.Seek(key) && c.Is(key)
 }
 
-// remove returns a node without a key, nil if it is empty then.
+// remove returns the node without a key, or nil if the node becomes empty.
 func (e *Edit) remove(n *node, key string) *node {
 	i := n.find(key)
 	n = e.own(n)
@@ -266,7 +265,7 @@ func (n *node) drop(i int) {
 	}
 }
 
-// join makes one of the children i and i+1 of a node, if that is not large.
+// join merges the children i and i+1 of a node if the result is small enough, and reports whether it did.
 func (e *Edit) join(n *node, i int) bool {
 	if n.kids == nil {
 		leaf := e.w.join(e.t.kind, n.leaves[i], n.leaves[i+1])

@@ -46,7 +46,7 @@ func (a *Advisor) instances(ctx context.Context, s survey, account string) (out 
 	if a.Metrics == nil {
 		return nil, nil
 	}
-	for i := range store.Instances.Prefix(s.r, "running", store.Key(account, "")) {
+	for i := range store.InstancesByRunning.Prefix(s.r, store.Key(account, "")) {
 		b := store.Boots.Get(s.r, model.BootID(i.ID, i.Epoch))
 		if b == nil || s.now.Sub(i.LaunchTime) < minHistory || i.Spot.Request != "" || store.ScalingInstances.Get(s.r, i.ID) != nil {
 			continue

@@ -14,7 +14,7 @@ const oldSnapshot = 90 * day
 func date(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 
 func (s survey) volumes(account string) (out []Item) {
-	for v := range store.Volumes.By(s.r, "account", account) {
+	for v := range store.VolumesByAccount.All(s.r, account) {
 		if v.State != model.VolumeAvailable || v.Bin.Holds() {
 			continue
 		}
@@ -30,7 +30,7 @@ func (s survey) volumes(account string) (out []Item) {
 }
 
 func (s survey) addresses(account string) (out []Item) {
-	for a := range store.ElasticIPs.By(s.r, "account", account) {
+	for a := range store.ElasticIPsByAccount.All(s.r, account) {
 		if a.Association != "" {
 			continue
 		}
@@ -43,7 +43,7 @@ func (s survey) addresses(account string) (out []Item) {
 
 // snapshots omits the snapshots that the account cannot delete, and those that a lifecycle policy or the archive keeps on purpose.
 func (s survey) snapshots(account string) (out []Item) {
-	for x := range store.Snapshots.By(s.r, "account", account) {
+	for x := range store.SnapshotsByAccount.All(s.r, account) {
 		kept := x.Backup != "" || x.Locked(s.now) || x.Tags["aws:dlm:lifecycle-policy-id"] != "" || !x.Tier.Archived.IsZero()
 		age := s.now.Sub(x.Created)
 		if x.State != model.SnapshotCompleted || age < oldSnapshot || kept || x.Bin.Holds() || s.imageSnapshots()[x.ID] {

@@ -146,7 +146,7 @@ func CheckPurchase(tx *store.Tx, c *model.Commitment) error {
 		return max(left.Hours(), 0) * c.RecurringFee() * float64(c.Count)
 	}
 	cost, left := c.UpfrontFee()*float64(c.Count)+hourlyFees(c), s.Limit-s.Actual
-	for other := range store.Commitments.By(tx, "account", c.Account) {
+	for other := range store.CommitmentsByAccount.All(tx, c.Account) {
 		left -= hourlyFees(other)
 	}
 	if cost <= left {

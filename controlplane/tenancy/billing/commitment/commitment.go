@@ -55,7 +55,7 @@ func invalid(format string, args ...any) error {
 // Of yields an account's commitments of one purchase option, ordered by ID.
 func Of(r store.Reader, account, purchase string) iter.Seq[*model.Commitment] {
 	return func(yield func(*model.Commitment) bool) {
-		for c := range store.Commitments.By(r, "account", account) {
+		for c := range store.CommitmentsByAccount.All(r, account) {
 			if c.Offering.Purchase == purchase && !yield(c) {
 				return
 			}
@@ -71,7 +71,7 @@ func Quote(prices price.List, o *model.Offering) *model.Commitment {
 // Buy starts a quoted commitment now. limitCode is the service's error code for too many commitments.
 func Buy(tx *store.Tx, c *model.Commitment, limitCode string) error {
 	count := 0
-	for range store.Commitments.By(tx, "account", c.Account) {
+	for range store.CommitmentsByAccount.All(tx, c.Account) {
 		count++
 	}
 	if count >= MaxPerAccount {

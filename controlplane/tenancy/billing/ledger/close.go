@@ -139,7 +139,7 @@ func compact(tx *store.Tx, account string, now time.Time) error {
 			return err
 		}
 	}
-	for c := range store.Commitments.By(tx, "account", account) {
+	for c := range store.CommitmentsByAccount.All(tx, account) {
 		if c.End.Before(oldest) {
 			if err := store.Commitments.Delete(tx, c.ID); err != nil {
 				return err

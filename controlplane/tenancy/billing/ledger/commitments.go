@@ -14,7 +14,7 @@ import (
 // applyCommitments charges the fees of the account's commitments from its mark up to a time, and lets the commitments
 // cover the sheet's usage.
 func (s *sheet) applyCommitments(to time.Time) {
-	for _, c := range slices.SortedFunc(store.Commitments.By(s.r, "account", s.account), applicationOrder) {
+	for _, c := range slices.SortedFunc(store.CommitmentsByAccount.All(s.r, s.account), applicationOrder) {
 		end := earliest(to, c.End)
 		for from := later(s.through, c.Start); from.Before(end); {
 			d := from.UTC().Truncate(day)

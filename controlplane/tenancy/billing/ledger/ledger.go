@@ -13,8 +13,6 @@ import (
 )
 
 const (
-	// Schema is the schema of the store that has the ledger.
-	Schema = 12
 	// MaxTagKeys is the number of cost allocation tags that can be active.
 	MaxTagKeys = 10
 	// DailyMonths is how many past months keep their days. An older month has one row, dated its first day.

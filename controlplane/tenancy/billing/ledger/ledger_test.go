@@ -54,7 +54,7 @@ func TestOtherResources(t *testing.T) {
 			backup := snapshot
 			backup.ID, backup.Backup = "snap-2", "the operator's"
 			return errors.Join(store.Snapshots.Put(tx, &snapshot), store.Snapshots.Put(tx, &backup),
-				store.NATGateways.Put(tx, &model.NATGateway{ID: "nat-1", Owned: owner, State: model.NATAvailable}),
+				store.NATGateways.Put(tx, &model.NetworkNode{ID: "nat-1", Owned: owner, State: model.NATAvailable}),
 				store.BucketSizes.Put(tx, &model.BucketSize{Name: "b", Owned: owner, Bytes: 730 << 30}))
 		})
 		c.pass(90 * time.Minute)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -30,7 +31,7 @@ type closer struct {
 
 func (c *closer) do(ctx context.Context, db store.DB, _ string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
-	if !v.Knows(Schema) {
+	if !v.Knows(schema.Usage) {
 		return 0, nil
 	}
 	if epoch := int64(v.Version().Epoch); epoch != c.epoch || c.leading.IsZero() {

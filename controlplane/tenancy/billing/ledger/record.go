@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -19,7 +20,7 @@ type recordingDB struct{ store.DB }
 // Update implements store.DB.
 func (d recordingDB) Update(ctx context.Context, m store.Meta, fn func(*store.Tx) error) error {
 	return d.DB.Update(ctx, m, func(tx *store.Tx) error {
-		if err := fn(tx); err != nil || !tx.Knows(Schema) {
+		if err := fn(tx); err != nil || !tx.Knows(schema.Usage) {
 			return err
 		}
 		return (&recorder{tx: tx, changes: tx.Changes()}).record()
@@ -50,7 +51,7 @@ func (r *recorder) record() error {
 		case *model.Instance:
 			after, _ := c.After.(*model.Instance)
 			r.instanceChanged(r.instances[c.ID], after)
-		case *model.NATGateway:
+		case *model.NetworkNode:
 			if c.Table == "nat_gateways" { // the nodes of load balancers and endpoints have the same type
 				r.rowChanged(c)
 			}

@@ -62,10 +62,10 @@ func resourceOf(r store.Reader, row any) resource {
 		}
 		return resource{id: x.ID, Owned: x.Owned, created: x.Created, tags: x.Tags, rate: rate{kind: model.UsageAddress, typ: use, amount: 1}}
 	case *model.Interface:
-		assigned := x.PublicIP.IsValid() && !store.ElasticIPs.Has(r, "public", x.PublicIP.String())
+		assigned := x.PublicIP.IsValid() && !store.ElasticIPsByPublic.Has(r, x.PublicIP.String())
 		return resource{id: x.ID, Owned: x.Owned, created: x.Created, tags: x.Tags,
 			rate: rate{kind: model.UsageAddress, typ: model.AddressInUse, amount: amountIf(assigned, 1)}}
-	case *model.NATGateway:
+	case *model.NetworkNode:
 		return resource{id: x.ID, Owned: x.Owned, created: x.Created, tags: x.Tags,
 			rate: rate{kind: model.UsageNAT, amount: amountIf(x.State == model.NATAvailable, 1)}}
 	case *model.VPCEndpoint:
@@ -74,7 +74,7 @@ func resourceOf(r store.Reader, row any) resource {
 	case *model.LoadBalancer:
 		return resource{id: x.ID, Owned: x.Owned, created: x.Created, tags: x.Tags, rate: rate{kind: model.UsageBalancer, typ: x.Type, amount: 1}}
 	case *model.CapacityReservation:
-		charged := x.State == model.ReservationActive && !store.Commitments.Has(r, "reservation", x.ID)
+		charged := x.State == model.ReservationActive && !store.CommitmentsByReservation.Has(r, x.ID)
 		return resource{id: x.ID, Owned: x.Owned, zone: x.Zone, created: x.Created, tags: x.Tags, rate: rate{
 			kind: model.UsageCapacity, typ: x.InstanceType, amount: amountIf(charged, float64(x.Available())), vCPUs: x.VCPUs, memoryMiB: x.MemoryMiB,
 		}}
@@ -99,21 +99,21 @@ func runs(b *model.Boot) bool {
 // resourcesOf returns all resources that an account is being charged for.
 func resourcesOf(r store.Reader, account string) []resource {
 	var guests []resource
-	for i := range store.Instances.By(r, "account", account) {
+	for i := range store.InstancesByAccount.All(r, account) {
 		if b := store.Boots.Get(r, model.BootID(i.ID, i.Epoch)); runs(b) {
 			guests = append(guests, guestOf(i, b))
 		}
 	}
 	return slices.Concat(guests,
-		charged(r, store.Volumes.By(r, "account", account)),
-		charged(r, store.Snapshots.By(r, "account", account)),
-		charged(r, store.BucketSizes.By(r, "account", account)),
-		charged(r, store.ElasticIPs.By(r, "account", account)),
-		charged(r, store.Interfaces.By(r, "account", account)),
-		charged(r, store.NATGateways.By(r, "account", account)),
-		charged(r, store.VPCEndpoints.By(r, "account", account)),
-		charged(r, store.LoadBalancers.By(r, "account", account)),
-		charged(r, store.CapacityReservations.By(r, "account", account)))
+		charged(r, store.VolumesByAccount.All(r, account)),
+		charged(r, store.SnapshotsByAccount.All(r, account)),
+		charged(r, store.BucketSizesByAccount.All(r, account)),
+		charged(r, store.ElasticIPsByAccount.All(r, account)),
+		charged(r, store.InterfacesByAccount.All(r, account)),
+		charged(r, store.NATGatewaysByAccount.All(r, account)),
+		charged(r, store.VPCEndpointsByAccount.All(r, account)),
+		charged(r, store.LoadBalancersByAccount.All(r, account)),
+		charged(r, store.CapacityReservationsByAccount.All(r, account)))
 }
 
 func charged[R any](r store.Reader, rows iter.Seq[R]) (out []resource) {

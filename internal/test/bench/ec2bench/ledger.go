@@ -53,7 +53,7 @@ func (c *Cloud) Lifetime(ctx context.Context, withLedger bool) (launch, terminat
 			return lifecycle.ReportBoot(tx, "host-0", lifecycle.BootReport{Instance: id, Epoch: 1, Phase: phase, Steps: steps(tx.Now()), Ran: time.Second})
 		}
 	}
-	image := store.Images.First(c.replica.View(), "account", account)
+	image := store.ImagesByAccount.First(c.replica.View(), account)
 	launch = timed(func(tx *store.Tx) error {
 		in := &gen.RunInstancesRequest{ImageId: &image.ID, InstanceType: new("t3.micro"), MinCount: new(int64(1)), MaxCount: new(int64(1))}
 		out, err := run.Call(&action.Call{Tx: tx, Context: ctx, Account: account, Region: region}, in)

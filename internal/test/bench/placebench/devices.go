@@ -27,7 +27,7 @@ func (c *Cloud) AddGPUs(nth int) error {
 	for n := 0; ; n++ {
 		exists := false
 		err := c.update(n, func(tx *store.Tx) error {
-			row := store.Hosts.First(tx, "name", fmt.Sprint("bench-", n*nth))
+			row := store.HostsByName.First(tx, fmt.Sprint("bench-", n*nth))
 			if exists = row != nil; !exists {
 				return nil
 			}

@@ -1,4 +1,4 @@
-// Code generated from gen/models and gen/actions.txt; DO NOT EDIT.
+// Code generated from gen/models and gen/services.txt; DO NOT EDIT.
 
 package gentest
 

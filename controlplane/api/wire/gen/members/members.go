@@ -1,5 +1,5 @@
-// Package members holds a hand-written list for each service, which says what Mica does with the request members that no
-// handler reads, and where Mica departs from the service's model. The generator turns the lists into code, and
+// Package members holds a hand-written list for each service, which says which actions Mica has, what it does with the
+// request members that no handler reads, and where it departs from the service's model. The generator turns the lists into code, and
 // TestEveryMemberIsClassified in package conformance compares them with the handlers. ../../DESIGN.md explains each rule.
 package members
 
@@ -26,6 +26,7 @@ const (
 
 // The other rules.
 const (
+	Action    Kind = "action"    // the types of the action are generated
 	Copied    Kind = "copied"    // handlers copy the structure, by member names, into the structures in Args
 	Require   Kind = "require"   // the member is required here, although the model has it optional
 	Unbounded Kind = "unbounded" // the handler checks the bounds of the member, with its own error code
@@ -38,7 +39,7 @@ const (
 // arity is the least number of arguments that each kind takes after its subject. Kinds with 0 take none.
 var arity = map[Kind]int{
 	Ignore: 0, Default: 1, Refuse: 0, Indirect: 0, Whole: 0,
-	Copied: 1, Require: 0, Unbounded: 0, Without: 1, Rename: 1, Invalid: 0, Stores: 0,
+	Action: 0, Copied: 1, Require: 0, Unbounded: 0, Without: 1, Rename: 1, Invalid: 0, Stores: 0,
 }
 
 // IsClass reports whether the kind classifies a member.
@@ -90,9 +91,9 @@ func Parse(file, text string) (List, error) {
 		dot := strings.IndexByte(words[1], '.') + 1
 		for name := range strings.SplitSeq(words[1][dot:], ",") {
 			r.Subject = words[1][:dot] + name
-			if r.Kind.IsClass() {
+			if r.Kind.IsClass() || r.Kind == Action {
 				if classified[r.Subject] {
-					return nil, fmt.Errorf("%s: %s already has a class", r.Place, r.Subject)
+					return nil, fmt.Errorf("%s: %s is listed twice", r.Place, r.Subject)
 				}
 				classified[r.Subject] = true
 			}
@@ -108,6 +109,23 @@ func (l List) Of(kind Kind) (out List) {
 		if r.Kind == kind {
 			out = append(out, r)
 		}
+	}
+	return out
+}
+
+// Actions returns the names of the service's actions.
+func (l List) Actions() (out []string) {
+	for _, r := range l.Of(Action) {
+		out = append(out, r.Subject)
+	}
+	return out
+}
+
+// Services returns the names of all services that have a list.
+func Services() (out []string) {
+	entries, _ := files.ReadDir(".") // the folder is embedded
+	for _, e := range entries {
+		out = append(out, strings.TrimSuffix(e.Name(), ".txt"))
 	}
 	return out
 }

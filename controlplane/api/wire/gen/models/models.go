@@ -24,7 +24,7 @@ func Own(service string) bool {
 	return err == nil
 }
 
-// Read returns the service-2.json of a service, by the name that actions.txt gives the service.
+// Read returns the service-2.json of a service, by the name that services.txt gives the service.
 func Read(service string) ([]byte, error) {
 	if Own(service) {
 		return files.ReadFile(service + ".json")

@@ -42,7 +42,7 @@ def without_text(value):
 
 
 def copy_models(data):
-    with open(os.path.join(HERE, "..", "actions.txt")) as f:
+    with open(os.path.join(HERE, "..", "services.txt")) as f:
         services = [line.split()[1:3] for line in f if line.startswith("service ")]
     for name, folder in services:
         if folder == "-":  # Mica's own service

@@ -11,7 +11,7 @@ import (
 // testDir is the package below -out that tests all services' types against botocore.
 const testDir = "gentest"
 
-const testFile = `// Code generated from gen/models and gen/actions.txt; DO NOT EDIT.
+const testFile = `// Code generated from gen/models and gen/services.txt; DO NOT EDIT.
 
 package gentest
 

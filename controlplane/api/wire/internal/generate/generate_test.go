@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	lists "github.com/micacloud/mica/controlplane/api/wire/gen/members"
 )
@@ -14,10 +15,10 @@ import (
 func TestCommittedCodeIsCurrent(t *testing.T) {
 	const committed = "../../gen"
 	out := t.TempDir()
-	if err := run(filepath.Join(committed, "actions.txt"), out); err != nil {
+	if err := run(filepath.Join(committed, "services.txt"), out); err != nil {
 		t.Fatal(err)
 	}
-	services, err := readActions(filepath.Join(committed, "actions.txt"))
+	services, err := readServices(filepath.Join(committed, "services.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,26 +60,27 @@ func generated(t *testing.T, folder string) map[string][]byte {
 	return out
 }
 
-func TestReadActions(t *testing.T) {
-	const services = "service ec2 ec2/1\nservice sts sts/2\n"
-	for text, says := range map[string]string{
-		services + "ec2 A\n# comment\n\nsts B # why\nec2 C": "",
-		services + "ec2 A\nec2 A":                           "twice",
-		services + "s3 A":                                   "of a service above it",
-		services + "ec2":                                    "of a service above it",
-		services + "ec2 A B":                                "of a service above it",
-		services + "service ec2 ec2/1":                      "of a service above it",
+func TestListsAreChecked(t *testing.T) {
+	for _, c := range []struct{ services, list, want string }{
+		{"# comment\nservice ec2 ec2/1", "action A\n\naction C # why", ""},
+		{"service ec2 ec2/1", "action A\naction A", "twice"},
+		{"service ec2 ec2/1", "action", "not a rule"},
+		{"service ec2 ec2/1", "action A B", "not a rule"},
+		{"service s3 s3/1", "", "needs a list"},
+		{"service ec2 ec2/1\nservice ec2 ec2/1", "", "a new name"},
 	} {
-		file := filepath.Join(t.TempDir(), "actions.txt")
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		dir := t.TempDir()
+		err := os.CopyFS(dir, fstest.MapFS{"services.txt": {Data: []byte(c.services)}, "members/ec2.txt": {Data: []byte(c.list)}})
+		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := readActions(file)
+
+		got, err := readServices(filepath.Join(dir, "services.txt"))
 		switch {
-		case says == "" && (err != nil || len(got) != 2 || strings.Join(got[0].actions, " ") != "A C" || strings.Join(got[1].actions, " ") != "B"):
-			t.Errorf("%q: %v, %v", text, got, err)
-		case says != "" && (err == nil || !strings.Contains(err.Error(), says)):
-			t.Errorf("%q: %v", text, err)
+		case c.want == "" && (err != nil || len(got) != 1 || strings.Join(got[0].actions, " ") != "A C"):
+			t.Errorf("%q: %v, %v", c, got, err)
+		case c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)):
+			t.Errorf("%q: %v", c, err)
 		}
 	}
 }

@@ -24,10 +24,11 @@ import (
 // module is the path of the module that is written into.
 const module = "github.com/micacloud/mica"
 
-// service is what the file of actions says of a service.
+// service has the hand-written input for one service.
 type service struct {
 	name    string
 	actions []string
+	list    lists.List
 }
 
 // dir is the folder below -out that the service's package goes to. EC2's is -out itself.
@@ -43,20 +44,20 @@ func (s *service) importPath() string { return path.Join(module, "controlplane/a
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("generate: ")
-	actions := flag.String("actions", "actions.txt", "`file` with the services and their actions")
+	services := flag.String("services", "services.txt", "`file` with the services")
 	out := flag.String("out", ".", "`folder` of the generated packages")
 	flag.Parse()
-	if err := run(*actions, *out); err != nil {
+	if err := run(*services, *out); err != nil {
 		log.Fatal(err)
 	}
 }
 
-func run(actionsFile, out string) error {
-	wanted, err := readActions(actionsFile)
+func run(servicesFile, out string) error {
+	wanted, err := readServices(servicesFile)
 	if err != nil {
 		return err
 	}
-	named, err := namedIn(filepath.Join(filepath.Dir(actionsFile), "../../.."))
+	named, err := namedIn(filepath.Join(filepath.Dir(servicesFile), "../../.."))
 	if err != nil {
 		return err
 	}
@@ -67,18 +68,14 @@ func run(actionsFile, out string) error {
 		if err != nil {
 			return err
 		}
-		list, err := readList(filepath.Dir(actionsFile), s.name)
-		if err != nil {
-			return err
-		}
-		if err := m.apply(list); err != nil {
+		if err := m.apply(s.list); err != nil {
 			return err
 		}
 		g, err := newGenerator(m, s.actions)
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
-		g.service, g.named, g.list = s, named, list
+		g.service, g.named, g.list = s, named, s.list
 		if err := g.write(filepath.Join(out, s.dir()), s.importPath()); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
@@ -127,38 +124,33 @@ func (g *generator) write(folder, importPath string) error {
 	return nil
 }
 
-// readActions returns the services with their actions in the order of the file. It has a
-// line "service NAME MODEL" for each service, and below it "NAME Action" for each action.
-func readActions(file string) (out []*service, err error) {
+// readServices returns the services in the order of a file, which has a line "service NAME MODEL" for each.
+func readServices(file string) (out []*service, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	byName := map[string]*service{}
+
 	for line := range strings.Lines(string(text)) {
 		line, _, _ = strings.Cut(line, "#")
 		f := strings.Fields(line)
-		if len(f) == 3 && f[0] == "service" && byName[f[1]] == nil {
-			s := &service{name: f[1]}
-			byName[s.name], out = s, append(out, s)
-			continue
-		}
 		if len(f) == 0 {
 			continue
 		}
-		s := byName[f[0]]
-		if s == nil || len(f) != 2 {
-			return nil, fmt.Errorf("%s: %q is not \"NAME Action\" of a service above it", file, strings.TrimSpace(line))
+		if len(f) != 3 || f[0] != "service" || slices.ContainsFunc(out, func(s *service) bool { return s.name == f[1] }) {
+			return nil, fmt.Errorf("%s: %q is not \"service NAME MODEL\" with a new name", file, strings.TrimSpace(line))
 		}
-		if slices.Contains(s.actions, f[1]) {
-			return nil, fmt.Errorf("%s: %s %s is there twice", file, s.name, f[1])
+
+		list, err := readList(filepath.Dir(file), f[1])
+		if err != nil {
+			return nil, err
 		}
-		s.actions = append(s.actions, f[1])
+		out = append(out, &service{name: f[1], actions: list.Actions(), list: list})
 	}
 	return out, nil
 }
 
-// readList reads a service's list of members beside actions.txt. The embedded copy would be stale in a generator that
+// readList reads a service's list of members beside services.txt. The embedded copy would be stale in a generator that
 // was built earlier.
 func readList(dir, service string) (lists.List, error) {
 	text, err := os.ReadFile(filepath.Join(dir, "members", service+".txt"))

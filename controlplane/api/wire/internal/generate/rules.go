@@ -117,7 +117,7 @@ func (g *generator) limits() error {
 		g.printf("StoresOnly: map[string]string{\n")
 		for _, r := range stores {
 			if !slices.Contains(g.actions, r.Subject) {
-				return fmt.Errorf("%s: actions.txt does not have %s", r.Place, r.Subject)
+				return fmt.Errorf("%s: the list has no line \"action %s\"", r.Place, r.Subject)
 			}
 			g.printf("%q: %q,\n", r.Subject, r.Why)
 		}

@@ -4,7 +4,7 @@ import { createAccounts, listQuotas, parseNames, setQuotas, unlimited, type Crea
 import { cloud } from "../data/cloud.ts";
 import { save } from "../data/key.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
-import { Copy, Wrong } from "../parts/parts.tsx";
+import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { csv } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
 import { accountWords as w } from "../words/accounts.ts";
@@ -43,7 +43,7 @@ function Credentials({ created, failed }: { created: readonly Created[]; failed:
   return (
     <>
       <p><b>{w.created(created.length, created.length + failed.length)}</b> {created.length > 0 && `${w.once} ${w.signIn(created[0]?.administrator ?? "")}`}</p>
-      {failed.map((f) => <Wrong key={f.name} of={failureText(f)} />)}
+      {failed.map((f) => <ErrorMessage key={f.name} of={failureText(f)} />)}
       {created.length > 0 && <>
         <div class="row wrap"><button class="btn" onClick={download}>{w.download}</button><Copy text={table}>{words.instances.csv}</Copy></div>
         <div class="credentials" tabIndex={0} role="group" aria-label={w.password}>

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { importRoster, newLinks, type Change, type Imported, type ImportOptions, type Links, type Person, type Student } from "../data/classes.ts";
 import { save } from "../data/key.ts";
 import type { Form, Values } from "../parts/form.ts";
-import { Copy, Wrong } from "../parts/parts.tsx";
+import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { classWords as w } from "../words/classes.ts";
 
 const details = (p: Person): string => [p.name, p.email, p.username, p.student_id].filter((text) => text !== "").join(" · ");
@@ -22,7 +22,7 @@ function Preview({ name, file, options }: { name: string; file: File; options: I
     importRoster(name, file, options, true).then((r) => current && set([r, null]), (e: unknown) => current && set([null, e]));
     return () => void (current = false);
   }, [file, JSON.stringify(options)]);
-  if (result === null) return wrong === null ? <p class="quiet">{w.reading}</p> : <Wrong of={wrong} />;
+  if (result === null) return wrong === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={wrong} />;
   const f = result.format, columns = f.columns.map((c) => `${c.number}=${c.field}`).join(", ");
   return (
     <>

@@ -9,29 +9,29 @@ import { createUser, deleteUser } from "../forms/users.tsx";
 import { Frame } from "../frame.tsx";
 import { useAnswer } from "../parts/answer.ts";
 import { Id, Link, When } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { common, keyPairs, roles, users } from "../words/access.ts";
 import { May } from "./may.tsx";
 
-async function principals(kind: Principal["kind"]): Promise<Thing[]> {
+async function principals(kind: Principal["kind"]): Promise<Row[]> {
   return (await listIAM(`List${kind}s`, `${kind}s`)).map((p) => {
     const name = p.text(`${kind}Name`);
     return {
       id: name,
       cells: [<Link to={pageOf({ kind, name })} name={name} />, <Id of={p.text(`${kind}Id`)} />, <When at={p.time("CreateDate")} />],
-      deeds: [formDeed(common.delete, () => (kind === "User" ? deleteUser(name) : deleteRole(name)))],
+      actions: [formAction(common.delete, () => (kind === "User" ? deleteUser(name) : deleteRole(name)))],
     };
   });
 }
 
-async function keyPairsIn(region: string): Promise<Thing[]> {
+async function keyPairsIn(region: string): Promise<Row[]> {
   return (await ec2(region, "DescribeKeyPairs")).list("keySet").map((k) => {
     const name = k.text("keyName");
     return {
       id: k.text("keyPairId"),
       cells: [<span class="name" title={name}>{name}</span>, k.text("keyType"), <Id of={k.text("keyFingerprint")} />, <When at={k.time("createTime")} />],
-      deeds: [{ name: common.delete, sure: keyPairs.goes(name), run: () => ec2(region, "DeleteKeyPair", { KeyName: name }) }],
+      actions: [{ name: common.delete, sure: keyPairs.goes(name), run: () => ec2(region, "DeleteKeyPair", { KeyName: name }) }],
     };
   });
 }

@@ -8,7 +8,7 @@ import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/a
 import { Frame } from "../frame.tsx";
 import { Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { accountStateWords as w } from "../words/account-state.ts";
@@ -40,7 +40,7 @@ export function AccountState({ id }: { id: string }): VNode {
         <h1>{name}</h1>
         {account && <><Id of={id} /><Status is={state} />{state !== "deleting" && <Buttons account={account} />}</>}
       </div>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {account === null && <p>{w.missing(id)}</p>}
       {account && (
         <>

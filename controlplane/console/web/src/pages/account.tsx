@@ -4,9 +4,9 @@ import { useEffect, useState } from "preact/hooks";
 import { json, target } from "../data/api.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { Frame } from "../frame.tsx";
-import { List, type Thing } from "../parts/list.tsx";
+import { List, type Row } from "../parts/list.tsx";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Meter, Wrong, useWork } from "../parts/parts.tsx";
+import { Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { DraftInput } from "../parts/draft.tsx";
 import { count, moment, since, words } from "../words.ts";
@@ -56,7 +56,7 @@ function Log(): VNode {
   return (
     <>
       <div class="row wrap"><DraftInput class="input narrow" value={find} placeholder={w.find} aria-label={w.find} commit={(typed) => setQuery("find", typed.trim())} /><button class="btn" disabled={busy} onClick={() => look(null)}>{w.again}</button></div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       {events !== null && (events.length === 0 ? <p class="quiet">{w.noEvents}</p> : (
         <table class="table">
           <thead><tr><th>{w.when}</th><th>{w.what}</th><th class="p2">{w.who}</th><th class="p2">{w.with}</th><th class="p3">{w.from}</th></tr></thead>
@@ -90,8 +90,8 @@ const called = (name: string): string => totals[name] ?? name.replace(/-/g, " ")
 
 const Quotas = (): VNode => (
   <>
-    <List title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < endless || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Thing => ({
-      id: q.name, deeds: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < endless && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= endless ? <span class="faint">{w.none}</span> : count(q.limit)],
+    <List title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < endless || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
+      id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < endless && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= endless ? <span class="faint">{w.none}</span> : count(q.limit)],
     }))} />
     <p class="quiet">{w.highest} {w.ask}</p>
   </>
@@ -104,8 +104,8 @@ const browser = (agent: string): string => agent.match(/(Firefox|Edg|OPR|Chrome|
 const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windows|Mac OS X|Linux/)?.[0] ?? "";
 
 const Sessions = (): VNode => (
-  <List global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<Session[]>("sessions")).map((s): Thing => ({
+  <List global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<Session[]>("sessions")).map((s): Row => ({
     id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <time>{moment(new Date(s.ends)).slice(0, 17)}</time>],
-    deeds: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
+    actions: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
   }))} />
 );

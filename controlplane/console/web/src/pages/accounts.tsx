@@ -7,7 +7,7 @@ import { createAccountsForm, quotasForm } from "../forms/accounts.tsx";
 import { runLimitsForm } from "../forms/auto-stop.ts";
 import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { count } from "../words.ts";
 import { accountStateWords } from "../words/account-state.ts";
@@ -22,7 +22,7 @@ function Used({ of }: { of: Quota }): VNode {
   );
 }
 
-function row(a: Usage, region: string, severalRegions: boolean): Thing {
+function row(a: Usage, region: string, severalRegions: boolean): Row {
   const name = a.id === cloud.session?.account ? `${a.name || a.id} (${w.operator})` : a.name;
   return {
     id: `${a.id} ${region}`,
@@ -32,7 +32,7 @@ function row(a: Usage, region: string, severalRegions: boolean): Thing {
       <Link to={fleetLink({ account: a.id })} name={count(a.instances)} />, <Used of={a.vcpus} />, <Used of={a.memory} />,
       <Used of={a.volumes.limit >= unlimited ? a.storage : a.volumes} />, <Used of={a.snapshots} />,
     ],
-    deeds: [formDeed(w.quotas, () => quotasForm(a, region)), formDeed(w.autoStop, () => runLimitsForm(a))],
+    actions: [formAction(w.quotas, () => quotasForm(a, region)), formAction(w.autoStop, () => runLimitsForm(a))],
   };
 }
 
@@ -43,7 +43,7 @@ export function Accounts(): VNode {
     [t.name], [t.id, "p3"], [accountStateWords.state, "p2"], ...(severalRegions ? [[t.region] as const] : []),
     [t.instances, "num p2"], [t.vcpus, "num"], [w.memoryColumn, "num p3"], [t.storage, "num p2"], [t.snapshots, "num p3"],
   ] as const;
-  const load = async (region: string): Promise<Thing[]> => (await listUsage(region)).map((a) => row(a, region, severalRegions));
+  const load = async (region: string): Promise<Row[]> => (await listUsage(region)).map((a) => row(a, region, severalRegions));
   return (
     <Frame title={w.title} command="mica account list">
       <div class="head"><h1>{w.title}</h1><p class="sum">{c.session?.operator === true ? w.about : w.operatorOnly}</p></div>

@@ -6,7 +6,7 @@ import { cloud, type Host } from "../data/cloud.ts";
 import { createToken, joining, openClusterPort, type Joining, type Token } from "../data/joining.ts";
 import { openForm, type Form, type FormField } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
-import { Command, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment } from "../words.ts";
 import { addHost as w } from "../words/add-host.ts";
 
@@ -14,7 +14,7 @@ import { addHost as w } from "../words/add-host.ts";
 export function AddHost(): VNode {
   const [, wrong, run] = useWork();
   const start = (): void => run(async () => openForm(addHostForm(await joining())));
-  return <><button class="btn push" onClick={start}>{w.action}</button><Wrong of={wrong} /></>;
+  return <><button class="btn push" onClick={start}>{w.action}</button><ErrorMessage of={wrong} /></>;
 }
 
 function addHostForm(before: Joining): Form {
@@ -68,5 +68,5 @@ function Arrival({ token }: { token: string }): VNode {
     return () => clearInterval(timer);
   }, [token, up]);
   const text = up ? w.up(seen.host?.Name ?? "") : seen.joined ? w.connecting : w.waiting;
-  return <><p role="status"><Condition is={up ? "running" : "pending"}>{text}</Condition></p><Wrong of={wrong} /></>;
+  return <><p role="status"><Condition is={up ? "running" : "pending"}>{text}</Condition></p><ErrorMessage of={wrong} /></>;
 }

@@ -5,7 +5,7 @@ import { describe, type Resource } from "../data/resources.ts";
 import { instanceChoices } from "../forms/network-fields.ts";
 import { Id, instance } from "../parts/cells.tsx";
 import type { Form } from "../parts/form.ts";
-import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 
@@ -22,18 +22,18 @@ const associateForm = ({ region, id, node }: Resource): Form => ({
   run: (v) => ec2(region, "AssociateAddress", { AllocationId: id, InstanceId: v.text("instance") }),
 });
 
-function deedsOf(a: Resource): Deed[] {
+function actionsOf(a: Resource): Action[] {
   const ip = a.node.text("publicIp"), association = a.node.text("associationId");
   if (association === "") {
-    return [formDeed(w.go, () => associateForm(a)), { name: w.release, sure: w.goes(ip), run: () => ec2(a.region, "ReleaseAddress", { AllocationId: a.id }) }];
+    return [formAction(w.go, () => associateForm(a)), { name: w.release, sure: w.goes(ip), run: () => ec2(a.region, "ReleaseAddress", { AllocationId: a.id }) }];
   }
   if (a.node.text("instanceId") === "") return []; // a gateway or load balancer keeps its address
   return [{ name: w.take, sure: w.taken(ip), run: () => ec2(a.region, "DisassociateAddress", { AssociationId: association }) }];
 }
 
-function row(a: Resource): Thing {
+function row(a: Resource): Row {
   const user = instance(a.node.text("instanceId")) || <Id of={a.node.text("networkInterfaceId")} />;
-  return { id: a.id, cells: [a.node.text("publicIp"), <Id of={a.id} />, user, a.node.text("privateIpAddress")], deeds: deedsOf(a) };
+  return { id: a.id, cells: [a.node.text("publicIp"), <Id of={a.id} />, user, a.node.text("privateIpAddress")], actions: actionsOf(a) };
 }
 
 export const Addresses = (): VNode => (

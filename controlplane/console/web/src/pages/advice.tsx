@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { allAdvice, ownAdvice, type AdviceItem } from "../data/advice.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { Link } from "../parts/cells.tsx";
-import { List, type Thing } from "../parts/list.tsx";
+import { List, type Row } from "../parts/list.tsx";
 import { adviceWords as w } from "../words/advice.ts";
 import { CostsFrame } from "./costs-frame.tsx";
 
@@ -27,12 +27,12 @@ export function AdvicePage(): VNode {
     [t.resource], ...(operator ? [[t.account, "p2"] as const] : []), ...(severalRegions ? [[t.region, "p3"] as const] : []),
     [t.advice], [t.saving, "num p2"],
   ] as const;
-  const load = async (region: string): Promise<Thing[]> => {
+  const load = async (region: string): Promise<Row[]> => {
     const { currency, items } = await (operator ? allAdvice() : ownAdvice(region));
     const amount = (n: number): string => `${n.toFixed(2)} ${currency}`; // without separators, so that the column sorts by value
     setTotal(items.length === 0 ? "" : w.total(amount(items.reduce((sum, x) => sum + x.monthly_saving, 0))));
     return items.map((x) => ({
-      id: x.resource, deeds: [],
+      id: x.resource, actions: [],
       cells: [
         <><Resource of={x} /><span class="sub">{amount(x.monthly_saving)}</span></>,
         ...(operator ? [x.account_name || x.account] : []), ...(severalRegions ? [x.region] : []),

@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { restoreForm } from "../forms/backups.tsx";
 import { Called, Id } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { count } from "../words.ts";
 import { backupWords as w } from "../words/backups.ts";
 
@@ -19,7 +19,7 @@ interface Item {
   readonly deleted?: boolean;
 }
 
-function rows(backup: string, items: readonly Item[]): Thing[] {
+function rows(backup: string, items: readonly Item[]): Row[] {
   const names = new Map(items.map((x) => [x.id, x.name || x.id]));
   return items.map((x) => {
     const name = x.name || (x.instance === undefined ? x.id : w.volumeOf(names.get(x.instance) ?? x.instance));
@@ -28,9 +28,9 @@ function rows(backup: string, items: readonly Item[]): Thing[] {
     return {
       id: x.id,
       cells: [<Called name={name} id={`${kind} · ${item.account}`} />, kind, <span class="name">{item.account}</span>, count(x.size_gib), <Id of={x.id} />],
-      deeds: [
-        formDeed(w.restoreCopy, () => restoreForm(backup, item, false)),
-        ...(deleted ? [] : [formDeed(w.inPlace, () => restoreForm(backup, item, true))]),
+      actions: [
+        formAction(w.restoreCopy, () => restoreForm(backup, item, false)),
+        ...(deleted ? [] : [formAction(w.inPlace, () => restoreForm(backup, item, true))]),
       ],
     };
   });

@@ -10,7 +10,7 @@ import { Frame } from "../frame.tsx";
 import { When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
-import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { count, moment, since } from "../words.ts";
 import { accountWords } from "../words/accounts.ts";
 import { backupWords as w, mebibytes } from "../words/backups.ts";
@@ -66,7 +66,7 @@ function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
       <td class="num p3">{count(b.buckets ?? 0)}</td>
       <td class="num p2">{mebibytes(b.stored)}</td>
       <td class="p2"><When at={b.verified === undefined ? null : new Date(b.verified)} /></td>
-      <td class="num deeds">{holdsData && <>
+      <td class="num actions">{holdsData && <>
         <button class="btn plain small" disabled={busy} onClick={() => run(w.verifying(b.id), () => verify(b.id))}>{w.verify}</button>
         <a class="btn plain small link" href={`/backups/${b.id}`}>{w.restore}…</a>
       </>}</td>
@@ -109,12 +109,12 @@ function Configured({ state, failure }: { state: State; failure: unknown }): VNo
         </span>
       </div>
       <div class="stack">
-        <Wrong of={failure} />
+        <ErrorMessage of={failure} />
         {state.problems?.map((problem) => <p key={problem} class="notice bad">{problem.replace(/^the /, "The ")}</p>)}
         {state.upgrading === true && <p class="notice warn">{w.upgrading}</p>}
         <Facts of={state} />
         <p role="status" class={status === "" ? "said" : "notice"}>{status}</p>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
       </div>
       <History all={state.records ?? []} busy={busy} run={run} />
       <Part title={w.whole}><p>{w.wholeText}</p><Command text={`mica backup restore ${quoted(state.place ?? "")} --key @backup.key --up`} /></Part>
@@ -129,7 +129,7 @@ function Overview(): VNode {
   return (
     <>
       <div class="head"><h1>{w.title}</h1></div>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {c.session?.operator !== true && <p>{accountWords.operatorOnly}</p>}
       {state !== null && (
         <div class="empty">

@@ -11,8 +11,8 @@ import {
 import { Frame } from "../frame.tsx";
 import { instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { net } from "../words/network.ts";
@@ -20,7 +20,7 @@ import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";
 import { words } from "../words.ts";
 
-async function targetRows(region: string, group: Node): Promise<Thing[]> {
+async function targetRows(region: string, group: Node): Promise<Row[]> {
   const arn = group.text("TargetGroupArn");
   return (await elb(region, "DescribeTargetHealth", { TargetGroupArn: arn })).list("TargetHealthDescriptions").map((t) => {
     const id = t.text("Target", "Id"), port = t.text("Target", "Port"), state = t.text("TargetHealth", "State"), reason = t.text("TargetHealth", "Description");
@@ -31,7 +31,7 @@ async function targetRows(region: string, group: Node): Promise<Thing[]> {
         instance(id), <><Status is={state} />{reason !== "" && <p class="why reason">{reason}</p>}</>, group.text("TargetGroupName"),
         cloud.instances.get(id)?.address ?? "", port,
       ],
-      deeds: state === "draining" ? [] : [{ name: w.target.remove, sure: w.target.goes(cloud.instances.get(id)?.name || id), run: remove }],
+      actions: state === "draining" ? [] : [{ name: w.target.remove, sure: w.target.goes(cloud.instances.get(id)?.name || id), run: remove }],
     };
   });
 }
@@ -55,21 +55,21 @@ function defaultActionOf(listener: Node): string {
   return [...new Set(arns)].map(nameInARN).join(", ") || (action?.text("Type") ?? "");
 }
 
-const listenerRow = (b: Balancer, l: Node): Thing => ({
+const listenerRow = (b: Balancer, l: Node): Row => ({
   id: l.text("ListenerArn"),
   cells: [`${l.text("Protocol")} ${l.text("Port")}`, defaultActionOf(l)],
-  deeds: [formDeed(w.target.remove, () => removeListenerForm(b, l))],
+  actions: [formAction(w.target.remove, () => removeListenerForm(b, l))],
 });
 
-function targetGroupRow(b: Balancer, g: Node): Thing {
+function targetGroupRow(b: Balancer, g: Node): Row {
   const check = w.check.summary(`${g.text("HealthCheckProtocol")} ${g.text("HealthCheckPath")}`.trim(), g.text("HealthCheckIntervalSeconds"));
   return {
     id: g.text("TargetGroupArn"),
     cells: [<span class="name">{g.text("TargetGroupName")}</span>, `${g.text("Protocol")} ${g.text("Port")}`, check],
-    deeds: [
-      ...(g.text("TargetType") === "instance" ? [formDeed(w.target.add, () => addTargetsForm(b, g))] : []),
-      formDeed(w.check.edit, () => healthCheckForm(b.region, g)),
-      ...(b.type === "network" ? [formDeed(link.clientAddress, () => clientAddressForm(b.region, g))] : []),
+    actions: [
+      ...(g.text("TargetType") === "instance" ? [formAction(w.target.add, () => addTargetsForm(b, g))] : []),
+      formAction(w.check.edit, () => healthCheckForm(b.region, g)),
+      ...(b.type === "network" ? [formAction(link.clientAddress, () => clientAddressForm(b.region, g))] : []),
     ],
   };
 }
@@ -81,7 +81,7 @@ function Details({ b }: { b: Balancer }): VNode {
   const isPublic = b.node.text("Scheme") !== "internal";
   return (
     <Part title={w.details}>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       <dl class="facts details">
         {isPublic && <><dt>{w.publicAddresses}</dt><dd>{addresses("association", "publicIp")}</dd></>}
         <dt>{w.privateAddresses}</dt><dd>{addresses("privateIpAddress")}</dd>
@@ -134,7 +134,7 @@ export function BalancerPage({ region, name }: { region: string; name: string })
           </>
         )}
       </div>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {b === null ? <p>{words.rules.missing(name)}</p> : b && <Sections key={b.arn} b={b} />}
     </Frame>
   );

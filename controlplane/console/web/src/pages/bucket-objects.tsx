@@ -5,7 +5,7 @@ import type { Node } from "../data/api.ts";
 import { deleteObject, download, listPage, type Query } from "../data/s3.ts";
 import { shareObject, uploadFiles } from "../forms/buckets.tsx";
 import { Called, Id, Link, When } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
 import { since, words } from "../words.ts";
 import { bucketWords as w, bytes } from "../words/buckets.ts";
@@ -18,21 +18,21 @@ export const addressOf = ({ bucket, tab, prefix }: Place): string =>
 const folderOf = (prefix: string): string => prefix.slice(0, prefix.lastIndexOf("/") + 1);
 const nameIn = (at: Place, key: string): string => key.slice(folderOf(at.prefix).length) || key;
 
-function objectRow(at: Place, node: Node): Thing {
+function objectRow(at: Place, node: Node): Row {
   const key = node.text("Key"), version = node.text("VersionId"), o = { bucket: at.bucket, key, version };
   const marker = node.name === "DeleteMarker", size = marker ? "" : bytes(Number(node.text("Size"))), modified = new Date(node.text("LastModified"));
   const state = marker ? w.marker : version === "" ? "" : node.text("IsLatest") === "true" ? w.current : w.noncurrent;
   const sure = marker ? w.markerGoes(key) : version === "" ? w.objectGoes(key) : w.versionGoes(key, version);
-  const reads = [{ name: w.download, singleRow: true, run: () => download(o) }, formDeed(w.share, () => shareObject(o))];
+  const reads = [{ name: w.download, singleRow: true, run: () => download(o) }, formAction(w.share, () => shareObject(o))];
   const summary = [state, size, since(modified)].filter((text) => text !== "").join(", "); // a phone has only the first column
   return {
-    id: `${key} ${version}`, deeds: [...(marker ? [] : reads), { name: words.lists.delete, sure, run: () => deleteObject(o) }],
+    id: `${key} ${version}`, actions: [...(marker ? [] : reads), { name: words.lists.delete, sure, run: () => deleteObject(o) }],
     cells: [<Called name={nameIn(at, key)} id={summary} />, size, <When at={modified} />, state, <Id of={version} />],
   };
 }
 
-const folderRow = (at: Place, prefix: string): Thing =>
-  ({ id: prefix, deeds: [], cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""] });
+const folderRow = (at: Place, prefix: string): Row =>
+  ({ id: prefix, actions: [], cells: [<Link to={addressOf({ ...at, prefix })} name={nameIn(at, prefix)} />, "", "", "", ""] });
 
 /** S3 lists versions and delete markers separately. */
 function byKeyAndAge(a: Node, b: Node): number {
@@ -66,7 +66,7 @@ export function BucketObjects(at: Place): VNode {
   const [n, setPage] = useState(0);
   const [starts, setStarts] = useState<Readonly<Record<number, Query | null>>>({});
   const versions = at.tab === "versions", columns = allColumns.slice(0, versions ? undefined : 3), hasNext = (starts[n + 1] ?? null) !== null;
-  const load = async (): Promise<Thing[]> => {
+  const load = async (): Promise<Row[]> => {
     const { page, next } = await listPage(at.bucket, at.prefix, versions, starts[n] ?? {});
     setStarts((known) => ({ ...known, [n + 1]: next }));
     const objects = ["Contents", "Version", "DeleteMarker"].flatMap((name) => page.all(name)).sort(byKeyAndAge);

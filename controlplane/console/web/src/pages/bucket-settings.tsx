@@ -7,15 +7,15 @@ import { useAnswer } from "../parts/answer.ts";
 import { Called } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import type { Form } from "../parts/form.ts";
-import { List, type Thing } from "../parts/list.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { List, type Row } from "../parts/list.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { tagWords } from "../words/tags.ts";
 
 function Setting({ title, edit, form, load }: { title: string; edit: string; form: () => Form | Promise<Form>; load: () => Promise<VNode> }): VNode {
   const [shown, failure] = useAnswer(load);
-  return <Part title={title} more={<span class="push row wrap"><FormButton label={edit} form={form} /></span>}><Wrong of={failure} />{shown}</Part>;
+  return <Part title={title} more={<span class="push row wrap"><FormButton label={edit} form={form} /></span>}><ErrorMessage of={failure} />{shown}</Part>;
 }
 
 function describeRule(part: Node): string[] {
@@ -23,19 +23,19 @@ function describeRule(part: Node): string[] {
   return say === undefined || value === "" ? part.list().flatMap(describeRule) : [say(value)];
 }
 
-function ruleRow(bucket: string, rule: Node): Thing {
+function ruleRow(bucket: string, rule: Node): Row {
   const id = rule.text("ID"), status = rule.text("Status");
   const toggle = status === "Enabled"
     ? { name: w.disable, run: () => setRuleStatus(bucket, id, "Disabled") }
     : { name: w.enable, sure: w.ruleStarts(id), run: () => setRuleStatus(bucket, id, "Enabled") };
   const remove = { name: words.lists.delete, sure: w.ruleGoes(id), run: () => deleteRule(bucket, id) };
-  return { id, cells: [<Called name={id} id="" />, status, describeRule(rule).join(", ")], deeds: [toggle, remove] };
+  return { id, cells: [<Called name={id} id="" />, status, describeRule(rule).join(", ")], actions: [toggle, remove] };
 }
 
-const tagRows = async (bucket: string): Promise<Thing[]> => (await tagsOf(bucket)).map(({ Key, Value }) => (
+const tagRows = async (bucket: string): Promise<Row[]> => (await tagsOf(bucket)).map(({ Key, Value }) => (
   {
     id: Key, cells: [<Called name={Key} id="" />, Value],
-    deeds: [{ name: words.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }],
+    actions: [{ name: words.lists.delete, sure: w.tagGoes(Key), run: () => changeTag(bucket, Key, null) }],
   }
 ));
 

@@ -7,23 +7,23 @@ import { quoted } from "../data/tools.ts";
 import { createBucket } from "../forms/buckets.tsx";
 import { Frame } from "../frame.tsx";
 import { Link, When } from "../parts/cells.tsx";
-import { List, type Thing } from "../parts/list.tsx";
-import { Meter, Part, Wrong } from "../parts/parts.tsx";
+import { List, type Row } from "../parts/list.tsx";
+import { Meter, Part, ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { bucketWords as w } from "../words/buckets.ts";
 import { BucketObjects, addressOf } from "./bucket-objects.tsx";
 import { BucketSettings } from "./bucket-settings.tsx";
 
-function bucketRow(b: Node): Thing {
+function bucketRow(b: Node): Row {
   const bucket = b.text("Name");
   return {
     id: bucket, cells: [<Link to={`/buckets/${bucket}`} name={bucket} />, b.text("BucketRegion"), <When at={b.time("CreationDate")} />],
-    deeds: [{ name: words.lists.delete, sure: w.bucketGoes(bucket), run: () => s3("DELETE", bucket).then(() => report("delete-bucket", { bucket })) }],
+    actions: [{ name: words.lists.delete, sure: w.bucketGoes(bucket), run: () => s3("DELETE", bucket).then(() => report("delete-bucket", { bucket })) }],
   };
 }
 
-const bucketRows = async (): Promise<Thing[]> =>
+const bucketRows = async (): Promise<Row[]> =>
   (await pages((more) => s3("GET", "", more as Query), "Buckets", "continuation-token", "ContinuationToken")).map(bucketRow);
 
 function Uploads(): VNode | null {
@@ -34,7 +34,7 @@ function Uploads(): VNode | null {
         {u.failure === null && <span class="quiet">{w.sent(u.sent, u.file.size)}</span>}
         <button class="btn plain small push" onClick={() => u.remove()}>{u.failure === null ? w.cancel : w.dismiss}</button>
       </div>
-      {u.failure === null ? <Meter share={0} soon={u.sent / Math.max(u.file.size, 1)} /> : <Wrong of={u.failure} />}
+      {u.failure === null ? <Meter share={0} soon={u.sent / Math.max(u.file.size, 1)} /> : <ErrorMessage of={u.failure} />}
     </li>
   ));
   return items.length === 0 ? null : <Part title={w.uploads}><ul class="imports">{items}</ul></Part>;

@@ -8,17 +8,17 @@ import { useCloud } from "../data/cloud.ts";
 import { money } from "../data/money.ts";
 import { accountBudget, addAlert, changeAmount, createBudget, removeAlert } from "../forms/costs.ts";
 import { Called, Link } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { budgetWords as w } from "../words/costs.ts";
 import { CostsFrame, Share } from "./costs-frame.tsx";
 
 const amountColumns = [[w.amount, "num p2"], [w.spent, "num p3"], [w.forecast, "num p3"], [w.used]] as const;
 
-const amountCells = (limit: number, spent: number, forecast: number | undefined, unit: string): Thing["cells"] =>
+const amountCells = (limit: number, spent: number, forecast: number | undefined, unit: string): Row["cells"] =>
   [money(limit, unit), money(spent, unit), forecast === undefined ? "" : money(forecast, unit), <Share of={limit === 0 ? 1 : spent / limit} />];
 
-function ownRow([b, alerts]: [Budget, Alert[]]): Thing {
+function ownRow([b, alerts]: [Budget, Alert[]]): Row {
   const { BudgetName, BudgetLimit: limit, CalculatedSpend: { ActualSpend, ForecastedSpend } } = b, fixed = BudgetName === operatorBudget;
   return {
     id: BudgetName,
@@ -27,22 +27,22 @@ function ownRow([b, alerts]: [Budget, Alert[]]): Thing {
       ...amountCells(Number(limit.Amount), Number(ActualSpend.Amount), ForecastedSpend && Number(ForecastedSpend.Amount), limit.Unit),
       alerts.map(alertText).join(", "),
     ],
-    deeds: fixed ? [] : [
-      ...(b.PlannedBudgetLimits === undefined ? [formDeed(w.edit, () => changeAmount(b))] : []),
-      formDeed(w.addAlert, () => addAlert(b)),
-      ...(alerts.length > 0 ? [formDeed(w.removeAlert, () => removeAlert(b, alerts))] : []),
+    actions: fixed ? [] : [
+      ...(b.PlannedBudgetLimits === undefined ? [formAction(w.edit, () => changeAmount(b))] : []),
+      formAction(w.addAlert, () => addAlert(b)),
+      ...(alerts.length > 0 ? [formAction(w.removeAlert, () => removeAlert(b, alerts))] : []),
       { name: words.lists.delete, sure: w.goes(BudgetName), run: () => changeBudget("DeleteBudget", { BudgetName }) },
     ],
   };
 }
 
-const accountRow = (b: AccountBudget): Thing => ({
+const accountRow = (b: AccountBudget): Row => ({
   id: b.account,
   cells: [
     <Link to={`/costs?by=service&account=${encodeURIComponent(b.name)}`} name={b.name} />, w.timeUnits[b.period === "term" ? "CUSTOM" : "MONTHLY"],
     ...amountCells(b.amount, b.spent, b.forecast, b.currency), w.states[b.state],
   ],
-  deeds: [formDeed(w.edit, () => accountBudget(b)), { name: w.remove, sure: w.removed(b.name), run: () => removeAccountBudget(b.account) }],
+  actions: [formAction(w.edit, () => accountBudget(b)), { name: w.remove, sure: w.removed(b.name), run: () => removeAccountBudget(b.account) }],
 });
 
 export function Budgets(): VNode {

@@ -3,12 +3,12 @@ import type { VNode } from "preact";
 import { acm, listCertificates, problemOf, type Summary } from "../data/certificates.ts";
 import { requestCertificateForm, validationForm } from "../forms/certificates.tsx";
 import { Called } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { words } from "../words.ts";
 import { certificates as w } from "../words/certificates.ts";
 
-async function certificateRow(region: string, c: Summary): Promise<Thing> {
+async function certificateRow(region: string, c: Summary): Promise<Row> {
   const problem = await problemOf(region, c), requested = c.Type !== "IMPORTED";
   const shape = c.Status === "ISSUED" ? "running" : c.Status === "PENDING_VALIDATION" ? "pending" : "failed";
   const remove = { name: words.lists.delete, sure: w.goes(c.DomainName), run: () => acm(region, "DeleteCertificate", { CertificateArn: c.CertificateArn }) };
@@ -19,7 +19,7 @@ async function certificateRow(region: string, c: Summary): Promise<Thing> {
       <><Condition is={shape}>{w.statuses[c.Status] ?? c.Status}</Condition>{problem !== "" && <p class="why reason">{problem}</p>}</>,
       requested ? w.requested : w.imported, c.NotAfter === undefined ? "" : new Date(c.NotAfter * 1000).toISOString().slice(0, 10),
     ],
-    deeds: [...(requested ? [formDeed(w.validation, () => validationForm(region, c.CertificateArn))] : []), ...(c.InUse ? [] : [remove])],
+    actions: [...(requested ? [formAction(w.validation, () => validationForm(region, c.CertificateArn))] : []), ...(c.InUse ? [] : [remove])],
   };
 }
 

@@ -12,8 +12,8 @@ import { createClassForm, deleteForm, lastDay, quotaLabels, settingsForm, stopFo
 import { Frame } from "../frame.tsx";
 import { Called, Link } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { count } from "../words.ts";
 import { classWords as w } from "../words/classes.ts";
@@ -27,35 +27,35 @@ const studentColumns = [
 
 const budgetOf = (c: Class): string => (c.budget === 0 ? w.unset : w.perStudent(money(c.budget, c.currency), c.budget_period));
 
-const classRow = (c: Class): Thing =>
-  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDay(c.ends), budgetOf(c)], deeds: [] });
+const classRow = (c: Class): Row =>
+  ({ id: c.name, cells: [<Link to={classLink(c.name)} name={c.name} />, c.state, count(c.size), lastDay(c.ends), budgetOf(c)], actions: [] });
 
 function budgetUse({ budget: b }: Student): VNode | string {
   if (b === undefined || b.state === "inactive") return "";
   return b.state === "ok" ? `${Math.floor(100 * b.spent / b.amount)}%` : <b class="poor">{w.usedUp}</b>;
 }
 
-function studentDeeds(c: Class, s: Student): Deed[] {
+function studentActions(c: Class, s: Student): Action[] {
   if (s.state === "deleting" || s.state === "resetting") return [];
-  const account = { id: s.account, name: s.account_name }, reset = formDeed(w.reset, () => removalForm(account, "reset"));
+  const account = { id: s.account, name: s.account_name }, reset = formAction(w.reset, () => removalForm(account, "reset"));
   if (s.state === "suspended" || s.state === "dropped") {
-    return [formDeed(w.resume, () => resumeForm(account)), reset, formDeed(w.remove, () => removalForm(account, "delete"))];
+    return [formAction(w.resume, () => resumeForm(account)), reset, formAction(w.remove, () => removalForm(account, "delete"))];
   }
   return [
     { name: w.open, singleRow: true, run: () => beginVisit(s.account) },
-    formDeed(w.link, () => linksForm(c.name, s)),
+    formAction(w.link, () => linksForm(c.name, s)),
     reset,
   ];
 }
 
-const studentRow = (c: Class, s: Student): Thing => ({
+const studentRow = (c: Class, s: Student): Row => ({
   id: [s.account, s.email, s.student_id].join(" "), // the filter searches it
   cells: [
     <Called name={s.name || s.email} id={s.account_name} />, s.account_name, <span title={s.problem}>{s.state}</span>,
     <Link to={fleetLink({ account: s.account })} name={w.share(s.running, s.instances)} />, `${count(s.volume_gib)} GiB`,
     money(s.spent, c.currency), budgetUse(s),
   ],
-  deeds: studentDeeds(c, s),
+  actions: studentActions(c, s),
 });
 
 function Actions({ of: c }: { of: Class }): VNode {
@@ -64,7 +64,7 @@ function Actions({ of: c }: { of: Class }): VNode {
   return (
     <span class="push row wrap">
       <FormButton label={w.stop} form={() => stopForm(c.name)} />
-      <Wrong of={wrong} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
+      <ErrorMessage of={wrong} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
       <FormButton label={w.change} form={() => settingsForm(c)} />
       <FormButton label={w.delete} form={() => deleteForm(c.name)} />
     </span>
@@ -73,7 +73,7 @@ function Actions({ of: c }: { of: Class }): VNode {
 
 function ClassPage({ name }: { name: string }): VNode {
   const [c, wrong] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
-  if (!c) return <><h1>{name}</h1><Wrong of={c === null ? w.gone(name) : wrong} /></>;
+  if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : wrong} /></>;
   const settings = [
     [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
     ...Object.entries(c.quotas).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
@@ -95,7 +95,7 @@ export function Classes({ name }: { name: string }): VNode {
   const operator = useCloud().session?.operator === true;
   const valid = /^[\p{L}\p{M}\p{N}._-]+$/u.test(name); // the name comes from the address, and goes into a command
   if (operator && valid) return <Frame title={name} command={`mica class show ${name}`}><ClassPage name={name} /></Frame>;
-  const load = async (): Promise<Thing[]> => (await listClasses()).map(classRow);
+  const load = async (): Promise<Row[]> => (await listClasses()).map(classRow);
   return (
     <Frame title={w.title} command="mica class list">
       <div class="head"><h1>{w.title}</h1><p class="sum">{operator ? w.about : w.operatorOnly}</p></div>

@@ -9,8 +9,8 @@ import {
 } from "../forms/client-vpn.ts";
 import { Id, Link, When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
-import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { vpn as w } from "../words/client-vpn.ts";
@@ -24,12 +24,12 @@ function State({ of }: { of: Node }): VNode {
 
 const addressOf = ({ node }: Resource): string => `${node.text("dnsName")}:${node.text("vpnPort")} (${node.text("transportProtocol")})`;
 
-async function endpointRows(region: string): Promise<Thing[]> {
+async function endpointRows(region: string): Promise<Row[]> {
   const [endpoints, label] = await Promise.all([describe(region, "clientVpn"), labelsOf(region, "vpc")]);
   return endpoints.map((e) => ({
     id: e.id,
     cells: [<Link to={`/network/${e.id}`} name={e.label} />, <State of={e.node} />, addressOf(e), label(e.node.text("vpcId")), e.node.text("clientCidrBlock")],
-    deeds: [formDeed(net.delete, () => deleteEndpointForm(e))],
+    actions: [formAction(net.delete, () => deleteEndpointForm(e))],
   }));
 }
 
@@ -41,43 +41,43 @@ export const ClientVpns = (): VNode => (
 );
 
 /** A row's button that asks, and then calls an action on the endpoint. */
-const removal = (e: Resource, name: string, text: string, action: string, params: Params): Deed =>
-  formDeed(name, () => ({ action: name, danger: true, text, run: () => call(e, action, params) }));
+const removal = (e: Resource, name: string, text: string, action: string, params: Params): Action =>
+  formAction(name, () => ({ action: name, danger: true, text, run: () => call(e, action, params) }));
 
-async function networkRows(e: Resource): Promise<Thing[]> {
+async function networkRows(e: Resource): Promise<Row[]> {
   const [networks, label] = await Promise.all([partsOf(e, "networks"), labelsOf(e.region, "subnet", "group")]);
   return networks.map((n) => {
     const id = n.text("associationId"), subnet = label(n.text("targetNetworkId"));
     return {
       id,
       cells: [subnet, <State of={n} />, n.list("securityGroups").map((g) => label(g.text())).join(", ")],
-      deeds: [removal(e, w.network.remove, w.network.goes(subnet), "DisassociateClientVpnTargetNetwork", { AssociationId: id })],
+      actions: [removal(e, w.network.remove, w.network.goes(subnet), "DisassociateClientVpnTargetNetwork", { AssociationId: id })],
     };
   });
 }
 
-const ruleRows = async (e: Resource): Promise<Thing[]> => (await partsOf(e, "rules")).map((r) => {
+const ruleRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, "rules")).map((r) => {
   const id = r.text("destinationCidr");
   return {
     id,
     cells: [id, r.text("description")],
-    deeds: [removal(e, w.rule.remove, w.rule.goes(id), "RevokeClientVpnIngress", { TargetNetworkCidr: id, RevokeAllGroups: true })],
+    actions: [removal(e, w.rule.remove, w.rule.goes(id), "RevokeClientVpnIngress", { TargetNetworkCidr: id, RevokeAllGroups: true })],
   };
 });
 
-async function routeRows(e: Resource): Promise<Thing[]> {
+async function routeRows(e: Resource): Promise<Row[]> {
   const [routes, label] = await Promise.all([partsOf(e, "routes"), labelsOf(e.region, "subnet")]);
   return routes.map((r) => {
     const to = r.text("destinationCidr"), subnet = r.text("targetSubnet");
     const remove = removal(e, net.delete, w.route.goes(to), "DeleteClientVpnRoute", { DestinationCidrBlock: to, TargetVpcSubnetId: subnet });
-    return { id: `${to} ${subnet}`, cells: [to, label(subnet), r.text("description")], deeds: r.text("origin") === "associate" ? [] : [remove] };
+    return { id: `${to} ${subnet}`, cells: [to, label(subnet), r.text("description")], actions: r.text("origin") === "associate" ? [] : [remove] };
   });
 }
 
-const connectionRows = async (e: Resource): Promise<Thing[]> => (await partsOf(e, "connections")).map((c) => {
+const connectionRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, "connections")).map((c) => {
   const id = c.text("connectionId"), name = c.text("commonName"), since = new Date(`${c.text("connectionEstablishedTime").replace(" ", "T")}Z`);
   const terminate = removal(e, w.connection.remove, w.connection.goes(name), "TerminateClientVpnConnections", { ConnectionId: id });
-  return { id, cells: [name, <State of={c} />, c.text("clientIp"), <When at={since} />], deeds: c.text("status", "code") === "active" ? [terminate] : [] };
+  return { id, cells: [name, <State of={c} />, c.text("clientIp"), <When at={since} />], actions: c.text("status", "code") === "active" ? [terminate] : [] };
 });
 
 export function ClientVpn({ id }: { id: string }): VNode {
@@ -85,7 +85,7 @@ export function ClientVpn({ id }: { id: string }): VNode {
     (await Promise.all((cloud.session?.regions ?? []).map((region) => describe(region, "clientVpn", { "endpoint-id": id })))).flat()[0]);
   const [, wrong, run] = useWork();
   if (e === null) return <p>{words.rules.missing(id)}</p>;
-  if (e === undefined) return <Wrong of={failure} />;
+  if (e === undefined) return <ErrorMessage of={failure} />;
   const download = async (): Promise<void> => save(`${id}.ovpn`, (await call(e, "ExportClientVpnClientConfiguration")).text("clientConfiguration"));
   return (
     <>
@@ -99,7 +99,7 @@ export function ClientVpn({ id }: { id: string }): VNode {
         <button class="btn small" onClick={() => openForm(editEndpointForm(e))}>{w.edit}…</button>
         <button class="btn small" onClick={() => openForm(revocationsForm(e))}>{w.revocations}…</button>
       </div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <List
         global polled title={w.connection.title} none={w.connection.none} load={() => connectionRows(e)}
         columns={[["Client", "long"], ["State"], ["Address", "p2"], ["Connected", "p2"]]}

@@ -6,7 +6,7 @@ import { Called, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { commandWords as w } from "../words/commands.ts";
 
@@ -30,12 +30,12 @@ export function CommandPage({ region, id }: { region: string; id: string }): VNo
     const [command] = await listed<Command>(region, "ListCommands", "Commands", { CommandId: id });
     return command && { command, runs: await listed<Invocation>(region, "ListCommandInvocations", "CommandInvocations", { CommandId: id, Details: true }) };
   }, true);
-  if (found === undefined || found === null) return <><Wrong of={failure} />{found === null && <p class="quiet">{w.command.missing}</p>}</>;
+  if (found === undefined || found === null) return <><ErrorMessage of={failure} />{found === null && <p class="quiet">{w.command.missing}</p>}</>;
   const { command, runs } = found, parameters = Object.entries(command.Parameters).map(([name, values]) => `${name}: ${values.join("\n")}`);
   return (
     <>
       <div class="head"><h2 class="reason">{command.DocumentName}</h2><Outcome is={command.Status} text={command.StatusDetails} /></div>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {parameters.length > 0 && <pre class="out" tabIndex={0}>{parameters.join("\n")}</pre>}
       {runs.map((run) => <Output key={run.InstanceId} of={run} />)}
       <p class="quiet">{runs.length === 0 ? w.command.noTargets : w.command.cut}</p>
@@ -46,7 +46,7 @@ export function CommandPage({ region, id }: { region: string; id: string }): VNo
 export function ManagedInstancePage({ region, id }: { region: string; id: string }): VNode {
   const patches = () => listed<Patch>(region, "DescribeInstancePatches", "Patches", { InstanceId: id });
   const packages = () => listed<Package>(region, "ListInventoryEntries", "Entries", { InstanceId: id, TypeName: "AWS:Application" });
-  const row = (name: string, ...rest: string[]) => ({ id: [name, ...rest].join(" "), cells: [<Called name={name} id="" />, ...rest], deeds: [] });
+  const row = (name: string, ...rest: string[]) => ({ id: [name, ...rest].join(" "), cells: [<Called name={name} id="" />, ...rest], actions: [] });
   return (
     <>
       <div class="head"><h2>{instance(id)}</h2><FormButton label={w.command.run} form={() => runShell(region, id)} /></div>

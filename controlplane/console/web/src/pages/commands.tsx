@@ -5,12 +5,12 @@ import { dateOf, listed, managedInstances, ssm, type Association, type Command, 
 import { editDocument, newDocument, runDocument, runShell, scheduleDocument } from "../forms/commands.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { commandWords as w } from "../words/commands.ts";
 import { CommandPage, ManagedInstancePage, Outcome } from "./command.tsx";
 
-async function instanceRows(region: string): Promise<Thing[]> {
+async function instanceRows(region: string): Promise<Row[]> {
   const Filters = [{ Key: "ComplianceType", Values: ["Patch"] }];
   // A user may be allowed to list only the instances.
   const scans = await listed<Compliance>(region, "ListResourceComplianceSummaries", "ResourceComplianceSummaryItems", { Filters }).catch(() => null);
@@ -21,48 +21,48 @@ async function instanceRows(region: string): Promise<Thing[]> {
       <Link to={`/commands/${region}/${id}`} name={cloud.instances.get(id)?.name || id} />, <Outcome is={i.PingStatus} />,
       scans && (updates.get(id) ?? w.managed.unscanned), `${i.PlatformName} ${i.PlatformVersion}`,
     ],
-    deeds: [formDeed(w.document.run, () => runShell(region, id))],
+    actions: [formAction(w.document.run, () => runShell(region, id))],
   }));
 }
 
-const commandRows = async (region: string): Promise<Thing[]> => (await listed<Command>(region, "ListCommands", "Commands", { MaxResults: 20 }, 20)).map((c) => ({
+const commandRows = async (region: string): Promise<Row[]> => (await listed<Command>(region, "ListCommands", "Commands", { MaxResults: 20 }, 20)).map((c) => ({
   id: c.CommandId,
   cells: [
     <Link to={`/commands/${region}/${c.CommandId}`} name={c.DocumentName} />, <Outcome is={c.Status} />,
     `${c.CompletedCount}/${c.TargetCount}`, <When at={dateOf(c.RequestedDateTime)} />, c.Comment,
   ],
-  deeds: c.CompletedCount === c.TargetCount ? [] : [{ name: w.command.cancel, sure: w.command.cancels, run: () => ssm(region, "CancelCommand", { CommandId: c.CommandId }) }],
+  actions: c.CompletedCount === c.TargetCount ? [] : [{ name: w.command.cancel, sure: w.command.cancels, run: () => ssm(region, "CancelCommand", { CommandId: c.CommandId }) }],
 }));
 
-const associationRows = async (region: string): Promise<Thing[]> => (await listed<Association>(region, "ListAssociations", "Associations")).map((a) => ({
+const associationRows = async (region: string): Promise<Row[]> => (await listed<Association>(region, "ListAssociations", "Associations")).map((a) => ({
   id: a.AssociationId,
   cells: [
     <Called name={a.AssociationName ?? a.Name} id="" />,
     <><Outcome is={a.Overview.Status} />{a.Overview.DetailedStatus !== a.Overview.Status && <p class="why reason">{a.Overview.DetailedStatus}</p>}</>,
     a.ScheduleExpression, <When at={dateOf(a.LastExecutionDate)} />,
   ],
-  deeds: [
+  actions: [
     { name: w.association.now, sure: w.command.asRoot(a.Name), run: () => ssm(region, "StartAssociationsOnce", { AssociationIds: [a.AssociationId] }) },
     { name: words.lists.delete, sure: w.association.goes(a.Name), run: () => ssm(region, "DeleteAssociation", { AssociationId: a.AssociationId }) },
   ],
 }));
 
-const documentRows = async (region: string): Promise<Thing[]> => (await listed<Document>(region, "ListDocuments", "DocumentIdentifiers")).map((d) => {
-  const use = [formDeed(w.document.run, () => runDocument(region, d.Name)), formDeed(w.document.schedule, () => scheduleDocument(region, d.Name))];
+const documentRows = async (region: string): Promise<Row[]> => (await listed<Document>(region, "ListDocuments", "DocumentIdentifiers")).map((d) => {
+  const use = [formAction(w.document.run, () => runDocument(region, d.Name)), formAction(w.document.schedule, () => scheduleDocument(region, d.Name))];
   const change = [
-    formDeed(w.document.edit, () => editDocument(region, d)),
+    formAction(w.document.edit, () => editDocument(region, d)),
     { name: words.lists.delete, sure: w.document.goes(d.Name), run: () => ssm(region, "DeleteDocument", { Name: d.Name }) },
   ];
   return {
     id: `${region} ${d.Name}`, cells: [<Called name={d.Name} id="" />, d.DocumentType, d.DocumentVersion, region],
-    deeds: [...(d.DocumentType === "Command" ? use : []), ...(d.Owner === "Amazon" ? [] : change)],
+    actions: [...(d.DocumentType === "Command" ? use : []), ...(d.Owner === "Amazon" ? [] : change)],
   };
 });
 
-const sessionRows = async (region: string): Promise<Thing[]> => (await listed<Session>(region, "DescribeSessions", "Sessions", { State: "Active" })).map((s) => ({
+const sessionRows = async (region: string): Promise<Row[]> => (await listed<Session>(region, "DescribeSessions", "Sessions", { State: "Active" })).map((s) => ({
   id: s.SessionId,
   cells: [instance(s.Target), s.Owner.replace(/.*[:/]/, ""), <When at={dateOf(s.StartDate)} />],
-  deeds: [{ name: w.session.end, sure: w.session.goes(s.SessionId), run: () => ssm(region, "TerminateSession", { SessionId: s.SessionId }) }],
+  actions: [{ name: w.session.end, sure: w.session.goes(s.SessionId), run: () => ssm(region, "TerminateSession", { SessionId: s.SessionId }) }],
 }));
 
 const Lists = (): VNode => (

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { monthlyUse, offerings, purchases } from "../data/commitments.ts";
 import { buyForm } from "../forms/prices.ts";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
 import { CostsFrame } from "./costs-frame.tsx";
 
@@ -10,16 +10,16 @@ const { prices: w, offerings: o, purchases: p, use: u } = priceWords;
 
 const percent = (text: string): string => `${Math.round(Number(text))}%`;
 
-const summaryRows = async (region: string): Promise<Thing[]> => (await monthlyUse(region)).map((x) => ({
-  id: x.name, cells: [x.name, percent(x.coverage), percent(x.utilization), (Math.round(Number(x.savings) * 100) / 100).toFixed(2)], deeds: [],
+const summaryRows = async (region: string): Promise<Row[]> => (await monthlyUse(region)).map((x) => ({
+  id: x.name, cells: [x.name, percent(x.coverage), percent(x.utilization), (Math.round(Number(x.savings) * 100) / 100).toFixed(2)], actions: [],
 }));
 
-const purchaseRows = async (region: string): Promise<Thing[]> => (await purchases(region)).map((x) => ({
-  id: x.id, cells: [<span class="reason">{x.description}</span>, String(x.count), x.price, x.state, x.end.slice(0, 10)], deeds: [],
+const purchaseRows = async (region: string): Promise<Row[]> => (await purchases(region)).map((x) => ({
+  id: x.id, cells: [<span class="reason">{x.description}</span>, String(x.count), x.price, x.state, x.end.slice(0, 10)], actions: [],
 }));
 
-const offeringRows = async (region: string): Promise<Thing[]> => (await offerings(region)).map((x) => ({
-  id: x.id, cells: [<span class="reason">{x.description}</span>, x.price], deeds: [formDeed(o.buy, () => buyForm(x))],
+const offeringRows = async (region: string): Promise<Row[]> => (await offerings(region)).map((x) => ({
+  id: x.id, cells: [<span class="reason">{x.description}</span>, x.price], actions: [formAction(o.buy, () => buyForm(x))],
 }));
 
 export const Commitments = (): VNode => (

@@ -10,7 +10,7 @@ import { quoted } from "../data/tools.ts";
 import { allocationTags } from "../forms/costs.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { FormButton } from "../parts/form-button.tsx";
-import { Field, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { costWords as w } from "../words/costs.ts";
 import { CostChart } from "./costs-chart.tsx";
@@ -65,7 +65,7 @@ function totalsOf(report: Report): Row[] {
 function Results({ query }: { query: Query }): VNode {
   const [report, failure] = useAnswer(() => loadReport(query));
   const [busy, wrong, run] = useWork();
-  if (report === undefined) return <Wrong of={failure} />;
+  if (report === undefined) return <ErrorMessage of={failure} />;
   if (report.rows.length === 0) return <p class="quiet">{w.none}</p>;
   const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups), quantities = query.by === "usage-type";
   const download = (): void => run(async () => save(`usage-${query.start}-${lastDay(query)}.csv`, await exportReport(report)));
@@ -77,7 +77,7 @@ function Results({ query }: { query: Query }): VNode {
       </dl>
       <CostChart report={report} groups={groups.map((g) => g.group)} />
       <Part title={w.breakdown} more={<button class="btn small push" disabled={busy} onClick={download}>{w.export}</button>}>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
         <table class="table breakdown">
           <thead>
             <tr><th>{groupName(query.by)}</th>{quantities && <th class="num p2">{w.quantity}</th>}<th class="num">{w.cost}</th><th class="p2">{w.share}</th></tr>

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { listProgress, type ExerciseProgress } from "../data/course.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { since } from "../words.ts";
 import { courseWords } from "../words/course.ts";
@@ -21,7 +21,7 @@ export function CourseProgress({ ofClass = "" }: { ofClass?: string }): VNode {
   const columns = rows?.[0]?.Exercises;
   return (
     <Part title={w.title}>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       {rows?.length === 0 && <p class="quiet">{w.none}</p>}
       {columns !== undefined && (
         <div class="course-progress" tabIndex={0}>

@@ -6,7 +6,7 @@ import { checkStep, getExercise, getHostView, listExercises } from "../data/cour
 import type { Block, Panel, Result, Section, Step } from "../data/course.ts";
 import { Frame } from "../frame.tsx";
 import { Mark } from "../parts/mark.tsx";
-import { Copy, Field, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Copy, Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
@@ -24,7 +24,7 @@ export function Exercises(): VNode {
   const [all, wrong] = useResource(() => listExercises(region));
   return (
     <Part title={w.title}>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <ol class="course exercises">
         {all?.map((e, n) => (
           <li key={e.ExerciseId}>
@@ -104,14 +104,14 @@ function StepRow({ step, n, region, way, done, onPassed }: StepProps): VNode {
           {result?.Passed === true && <><Mark is="done" />{w.passed}</>}
           {result?.Passed === false && <><Mark is="warn" /><span>{result.Missing} {done && w.kept}</span></>}
         </p>
-        <Wrong of={checkError} />
+        <ErrorMessage of={checkError} />
       </form>
       <div class="host-view">
         <h3>{w.host}</h3>
         <Blocks of={step.Blocks} sections={["host"]} />
         {panels?.map((p) => <HostPanel of={p} />)}
         <p><button class="btn" disabled={loading} onClick={view}>{panels === null ? w.show : w.refresh}</button></p>
-        <Wrong of={viewError} />
+        <ErrorMessage of={viewError} />
       </div>
     </section>
   );
@@ -125,7 +125,7 @@ export function ExercisePage({ id }: { id: string }): VNode {
   const [loaded, wrong] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));
   const [passed, setPassed] = useState<readonly string[]>([]);
   const command = `mica course show ${encodeURIComponent(id)}`;
-  if (!loaded) return <Frame title={words.learn.title} command="mica course list"><Wrong of={wrong} /></Frame>;
+  if (!loaded) return <Frame title={words.learn.title} command="mica course list"><ErrorMessage of={wrong} /></Frame>;
   const [exercise, all] = loaded, index = all.findIndex((e) => e.ExerciseId === id), next = all[index + 1];
   const isDone = (s: Step): boolean => s.CompletedAt !== undefined || passed.includes(s.StepId);
   const choice = (name: string, value: string, label: string, on: boolean): VNode =>

@@ -6,7 +6,7 @@ import { cloud } from "../data/cloud.ts";
 import { quoted } from "../data/tools.ts";
 import { choicesOf, openForm, type Form } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { cpuWords as w } from "../words/migration.ts";
 
@@ -51,7 +51,7 @@ export function CPUModels(): VNode {
 
 function Table({ changed }: { changed: () => void }): VNode | null {
   const [groups, failure] = useResource(() => json<readonly Group[]>("operator/cpu-models"), true);
-  if (failure !== null) return <Part title={w.title}><Wrong of={failure} /></Part>;
+  if (failure !== null) return <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   if (groups === undefined || groups === null || groups.length === 0) return null;
   return (
     <Part title={w.title}>

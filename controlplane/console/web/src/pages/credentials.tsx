@@ -8,9 +8,9 @@ import { addDevice } from "../forms/mfa.tsx";
 import { useAnswer } from "../parts/answer.ts";
 import { Id, When } from "../parts/cells.tsx";
 import { openForm, type Form } from "../parts/form.ts";
-import { List, type Thing } from "../parts/list.tsx";
+import { List, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { accessKeys, common, mfa, passwords } from "../words/access.ts";
 
 const opener = (form: Form): VNode => <button class="btn small" onClick={() => openForm(form)}>{form.action}…</button>;
@@ -24,7 +24,7 @@ export function Password({ user }: { user: string }): VNode {
   );
   return (
     <Part title={passwords.title} more={buttons}>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {login === null && <p class="quiet">{passwords.notSet} {user === "root" && passwords.forRoot}</p>}
       {login && <><p>{login.text("PasswordResetRequired") === "true" ? passwords.temporary : passwords.isSet}</p><SignInDetails user={user} /></>}
     </Part>
@@ -37,13 +37,13 @@ function OwnPassword(): VNode {
   return <Part title={passwords.title} more={<span class="push row">{opener(changePassword(rules))}</span>}><p class="quiet">{rules}</p></Part>;
 }
 
-async function deviceRows(user: string): Promise<Thing[]> {
+async function deviceRows(user: string): Promise<Row[]> {
   return (await devicesOf(user)).map((d) => {
     const serial = d.text("SerialNumber"), name = deviceName(serial);
     return {
       id: serial,
       cells: [<span class="name" title={serial}>{name}</span>, <When at={d.time("EnableDate")} />],
-      deeds: [{ name: common.remove, sure: mfa.goes(name, user), run: () => removeDevice(user, serial) }],
+      actions: [{ name: common.remove, sure: mfa.goes(name, user), run: () => removeDevice(user, serial) }],
     };
   });
 }
@@ -60,19 +60,19 @@ export function Devices({ user }: { user: string }): VNode {
   return (
     <div class="stack">
       <List global title={mfa.title} none={mfa.none} columns={[[common.name], [common.age]]} more={button} load={() => deviceRows(user)} />
-      <Wrong of={wrong ?? leftOver} />
+      <ErrorMessage of={wrong ?? leftOver} />
     </div>
   );
 }
 
-async function keyRows(user: string): Promise<Thing[]> {
+async function keyRows(user: string): Promise<Row[]> {
   return (await accessKeysOf(user)).map((k) => {
     const id = k.text("AccessKeyId"), active = k.text("Status") === "Active", key = { UserName: user, AccessKeyId: id };
     const toggle = (): Promise<unknown> => callIAM("UpdateAccessKey", { ...key, Status: active ? "Inactive" : "Active" });
     return {
       id,
       cells: [<Id of={id} />, <Condition is={active ? "running" : "stopped"}>{k.text("Status")}</Condition>, <When at={k.time("CreateDate")} />],
-      deeds: [
+      actions: [
         active ? { name: accessKeys.deactivate, sure: accessKeys.stops(id), run: toggle } : { name: accessKeys.activate, run: toggle },
         { name: common.delete, sure: accessKeys.goes(id), run: () => callIAM("DeleteAccessKey", key) },
       ],

@@ -7,7 +7,7 @@ import { listSizes, sizeText } from "../data/sizes.ts";
 import { hardwareForm } from "../forms/cds.ts";
 import { roleForm, sizeForm, userDataForm } from "../forms/instance-settings.tsx";
 import { openForm, type Form } from "../parts/form.ts";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { hardwareWords } from "../words/cds.ts";
 import { settingWords as w } from "../words/instance-settings.ts";
@@ -28,7 +28,7 @@ function Change({ i, label, form }: { i: Instance; label: string; form: () => Pr
   const [, wrong, run] = useWork();
   if (i.state === "terminated") return null;
   const settled = i.state === "running" || i.state === "stopped" || i.state === "failed";
-  return <><button class="btn plain small" disabled={!settled} onClick={() => run(() => form().then(openForm))}>{label}</button><Wrong of={wrong} /></>;
+  return <><button class="btn plain small" disabled={!settled} onClick={() => run(() => form().then(openForm))}>{label}</button><ErrorMessage of={wrong} /></>;
 }
 
 export function SizeSetting({ i }: { i: Instance }): VNode {
@@ -60,7 +60,7 @@ export function HardwareSetting({ i }: { i: Instance }): VNode {
             <Change i={i} label={hardwareWords.open} form={async () => hardwareForm(i, next, described.text("architecture") === "arm64")} />
           </>
         )}
-        <Wrong of={failure} />
+        <ErrorMessage of={failure} />
       </dd>
     </>
   );
@@ -73,7 +73,7 @@ export function RoleSetting({ i }: { i: Instance }): VNode {
       <dt>{w.role.profile}</dt>
       <dd class="setting">
         {profile !== null && <>{profile || w.none}<Change i={i} label={w.role.open} form={() => roleForm(i, profile)} /></>}
-        <Wrong of={failure} />
+        <ErrorMessage of={failure} />
       </dd>
     </>
   );
@@ -90,7 +90,7 @@ export function UserDataSetting({ i }: { i: Instance }): VNode {
       <dd class="setting">
         {data !== null && (data.bytes === 0 ? w.none : <>{w.userData.bytes(data.bytes)}{toggle}</>)}
         {data !== null && <Change i={i} label={w.userData.open} form={() => userDataForm(i)} />}
-        <Wrong of={failure} />
+        <ErrorMessage of={failure} />
       </dd>
       {shown && data !== null && data.bytes > 0 && <dd class="whole"><pre class="out" tabIndex={0}>{data.text ?? w.userData.binary}</pre></dd>}
     </>

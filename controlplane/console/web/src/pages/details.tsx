@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { confirm } from "../parts/form.ts";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { AutoStopSetting } from "./auto-stop.tsx";
@@ -53,7 +53,7 @@ function Setting({ i, label, read, write, choices, children }: Props): VNode {
           <button class="btn small" disabled={busy || write === null}>{w.save}</button>
           <button type="button" class="btn plain small" onClick={() => setEdit(null)}>{w.cancel}</button>
         </form>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
       </dd>
     </>
   );
@@ -99,7 +99,7 @@ export function Details({ i }: { i: Instance }): VNode {
         <input class="input" required aria-label={w.tag} placeholder={w.tagForm} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
         <button class="btn" disabled={busy}>{w.add}</button>
       </form>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
     </Part>
   );
 }

@@ -8,7 +8,7 @@ import { addDeviceForm, instanceDevicesForm, removeDeviceForm, wipedForm } from 
 import { FormButton } from "../parts/form-button.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { deviceWords as w } from "../words/devices.ts";
 
 /** The live stream has no events for devices, so the inventory is polled. */
@@ -49,7 +49,7 @@ function Line({ d, reload }: { d: Device; reload: () => void }): VNode {
       <td class="tall">{d.description}<p class="why">{d.id}</p></td>
       <td class="p2">{d.host_name}</td>
       <td class="tall">{d.class}{d.account !== undefined && <p class="why">{w.grantedTo(accountName(d.account))}</p>}</td>
-      <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<Wrong of={wrong} /></td>
+      <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<ErrorMessage of={wrong} /></td>
       <td class="p3">{user}</td>
       <td class="num"><span class="row">
         {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d, reload))}>{w.wiped.label}…</button>}
@@ -65,7 +65,7 @@ export function Inventory(): VNode {
   const [devices, failure, reload] = useInventory(), c = w.columns;
   return (
     <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={() => addDeviceForm(reload)} /></span>}>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {devices?.length === 0 && <p class="quiet">{w.none}</p>}
       {devices !== null && devices.length > 0 && (
         <table class="table devices">

@@ -5,17 +5,17 @@ import { get, listChecks, listRecords, listZones, policyOf, post, readable, remo
 import { failedWith } from "../data/resources.ts";
 import { associateVPC, editRecord, newCheck, newRecord, newZone } from "../forms/dns.ts";
 import { Called, Id, Link } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { dnsWords as w } from "../words/dns.ts";
 
-const zoneRow = (z: Zone): Thing => ({
+const zoneRow = (z: Zone): Row => ({
   id: z.id,
   cells: [<Link to={`/network/${z.id}`} name={z.name} />, z.private ? w.zone.private : w.zone.public, z.node.text("ResourceRecordSetCount"), z.node.text("Config", "Comment"), <Id of={z.id} />],
-  deeds: [{ name: words.lists.delete, sure: w.zone.goes(z.name), run: () => remove(`hostedzone/${z.id}`) }],
+  actions: [{ name: words.lists.delete, sure: w.zone.goes(z.name), run: () => remove(`hostedzone/${z.id}`) }],
 });
 
 async function statusOf(check: Node): Promise<VNode> {
@@ -26,12 +26,12 @@ async function statusOf(check: Node): Promise<VNode> {
   return <><Condition is={healthy ? "running" : "failed"}>{healthy ? w.check.healthy : w.check.unhealthy}</Condition><p class="why reason">{report}</p></>;
 }
 
-async function checkRow(check: Node): Promise<Thing> {
+async function checkRow(check: Node): Promise<Row> {
   const id = check.text("Id"), disabled = check.text("HealthCheckConfig", "Disabled") === "true";
   return {
     id,
     cells: [<Called name={targetOf(check)} id="" />, await statusOf(check), <Id of={id} />],
-    deeds: [
+    actions: [
       { name: disabled ? w.check.enable : w.check.disable, run: () => post(`healthcheck/${id}`, "UpdateHealthCheck", { Disabled: !disabled }) },
       { name: words.lists.delete, sure: w.check.goes(targetOf(check)), run: () => remove(`healthcheck/${id}`) },
     ],
@@ -47,7 +47,7 @@ export const Zones = (): VNode => (
   </>
 );
 
-function recordRow(zone: Zone, record: Node): Thing {
+function recordRow(zone: Zone, record: Node): Row {
   const name = readable(record.text("Name")), type = record.text("Type"), alias = readable(record.text("AliasTarget", "DNSName"));
   const required = name === zone.name && (type === "NS" || type === "SOA");
   const values = alias === "" ? valuesOf(record) : [w.record.aliasTo(alias)];
@@ -55,24 +55,24 @@ function recordRow(zone: Zone, record: Node): Thing {
   return {
     id: `${name} ${type} ${record.text("SetIdentifier")}`,
     cells: [<Called name={name} id="" />, type, <>{values.map((value) => <div class="id reason">{value}</div>)}</>, record.text("TTL"), policy],
-    deeds: [
-      formDeed(w.record.edit, () => editRecord(zone, record)),
+    actions: [
+      formAction(w.record.edit, () => editRecord(zone, record)),
       ...(required ? [] : [{ name: words.lists.delete, sure: w.record.goes(type, name), run: () => replaceRecord(zone, record) }]),
     ],
   };
 }
 
-async function vpcRows(zone: Zone): Promise<Thing[]> {
+async function vpcRows(zone: Zone): Promise<Row[]> {
   return (await get(`hostedzone/${zone.id}`)).list("VPCs").map((vpc) => {
     const VPC = { VPCRegion: vpc.text("VPCRegion"), VPCId: vpc.text("VPCId") };
     const run = (): Promise<Node> => post(`hostedzone/${zone.id}/disassociatevpc`, "DisassociateVPCFromHostedZone", { VPC });
-    return { id: VPC.VPCId, cells: [<Id of={VPC.VPCId} />, VPC.VPCRegion], deeds: [{ name: w.vpc.remove, sure: w.vpc.goes(VPC.VPCId), run }] };
+    return { id: VPC.VPCId, cells: [<Id of={VPC.VPCId} />, VPC.VPCRegion], actions: [{ name: w.vpc.remove, sure: w.vpc.goes(VPC.VPCId), run }] };
   });
 }
 
 export function ZonePage({ id }: { id: string }): VNode {
   const [found, failure] = useResource(() => get(`hostedzone/${id}`).catch((e: unknown) => (failedWith(e, "NoSuchHostedZone") ? undefined : Promise.reject(e))));
-  if (found === undefined || found === null) return <><Wrong of={failure} />{found === null && <p class="quiet">{w.zone.missing}</p>}</>;
+  if (found === undefined || found === null) return <><ErrorMessage of={failure} />{found === null && <p class="quiet">{w.zone.missing}</p>}</>;
   const zone = zoneOf(found.at("HostedZone"));
   return (
     <>

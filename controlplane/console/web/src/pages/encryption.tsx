@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { done, json } from "../data/api.ts";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { encryptionWords as w } from "../words/encryption.ts";
 
@@ -58,7 +58,7 @@ export function Encryption(): VNode {
 function Section({ changed }: { changed: () => void }): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/encryption"), true);
   const [busy, wrong, run] = useWork();
-  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><Wrong of={failure} /></Part>;
+  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   const enabled = state.State !== "off" && state.State !== "turning off";
   return (
     <Part title={w.title} more={
@@ -67,7 +67,7 @@ function Section({ changed }: { changed: () => void }): VNode | null {
         <button class="btn small" onClick={() => openForm(enabled ? offForm(changed) : onForm(state, changed))}>{enabled ? w.turnOff : w.turnOn}…</button>
       </span>
     }>
-      <Wrong of={wrong ?? failure} />
+      <ErrorMessage of={wrong ?? failure} />
       <p class="quiet">{w.states[state.State]} {enabled && w.rotation(daysOf(state))}</p>
       {state.State !== "off" && state.Hosts.length > 0 && (
         <table class="table">

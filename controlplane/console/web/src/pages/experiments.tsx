@@ -10,9 +10,9 @@ import { quoted } from "../data/tools.ts";
 import { createFromJSON, createTemplate, editTemplate, startForm } from "../forms/experiments.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { useResource } from "../parts/use-resource.ts";
 import { natural, words } from "../words.ts";
@@ -23,15 +23,15 @@ const statusOf = (s: State): VNode => <Condition is={shapes[s.status] ?? "pendin
 const timeOf = (seconds: number): VNode => <When at={new Date(seconds * 1000)} />;
 const canStop = (e: ExperimentSummary): boolean => e.state.status === "initiating" || e.state.status === "running";
 
-async function templateRows(region: string): Promise<Thing[]> {
+async function templateRows(region: string): Promise<Row[]> {
   const all = await listAll<TemplateSummary>(region, "experimentTemplates");
   return all.sort((a, b) => natural(nameOf(a), nameOf(b))).map((t) => ({
     id: t.id,
     cells: [<Called name={t.tags?.["Name"] ?? ""} id={t.id} />, t.description, timeOf(t.lastUpdateTime)],
-    deeds: [
+    actions: [
       { name: w.preview, singleRow: true, run: async () => go(await startExperiment(region, t.id, true)) },
-      formDeed(w.start, () => startForm(region, t.id)),
-      formDeed(w.edit, () => editTemplate(region, t.id)),
+      formAction(w.start, () => startForm(region, t.id)),
+      formAction(w.edit, () => editTemplate(region, t.id)),
       { name: words.lists.delete, sure: w.goes(nameOf(t)), run: () => fis(region, "DELETE", `experimentTemplates/${t.id}`) },
     ],
   }));
@@ -47,12 +47,12 @@ async function templateLabels(region: string): Promise<(e: ExperimentSummary) =>
   };
 }
 
-async function experimentRows(region: string): Promise<Thing[]> {
+async function experimentRows(region: string): Promise<Row[]> {
   const [all, labelOf] = await Promise.all([listAll<ExperimentSummary>(region, "experiments"), templateLabels(region)]);
   return all.sort((a, b) => b.creationTime - a.creationTime).map((e) => ({
     id: e.id,
     cells: [<Link to={pageOf(region, e.id)} name={e.id} />, labelOf(e), statusOf(e.state), timeOf(e.creationTime)],
-    deeds: canStop(e) ? [{ name: w.stop, run: () => stopExperiment(region, e.id) }] : [],
+    actions: canStop(e) ? [{ name: w.stop, run: () => stopExperiment(region, e.id) }] : [],
   }));
 }
 
@@ -93,7 +93,7 @@ function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
     loadDetails(region, id).catch((e: unknown) => (failedWith(e, "ResourceNotFoundException") ? undefined : Promise.reject(e)));
   const [details, failure] = useResource(load, true);
   const [busy, wrong, run] = useWork();
-  if (details === undefined || details === null) return <><Wrong of={failure} />{details === null && <p class="quiet">{w.missing}</p>}</>;
+  if (details === undefined || details === null) return <><ErrorMessage of={failure} />{details === null && <p class="quiet">{w.missing}</p>}</>;
   const e = details.experiment, alarms = e.stopConditions.flatMap((s) => s.value?.replace(/^.*?:alarm:/, "") ?? []);
   return (
     <>
@@ -107,7 +107,7 @@ function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
         <dt>{w.alarm}</dt><dd>{alarms.join(", ") || w.noAlarm}</dd>
         <dt>{w.role}</dt><dd>{e.roleArn}</dd>
       </dl>
-      <Wrong of={wrong ?? failure} />
+      <ErrorMessage of={wrong ?? failure} />
       {canStop(e) && <div class="row"><button class="btn" disabled={busy} onClick={() => run(() => stopExperiment(region, e.id))}>{w.stop}</button></div>}
       <Actions {...details} />
     </>

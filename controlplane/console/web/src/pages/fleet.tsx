@@ -7,7 +7,7 @@ import { fleetLink, useFleet, type FleetInstance } from "../data/fleet.ts";
 import { quoted } from "../data/tools.ts";
 import { Frame } from "../frame.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Copy, Wrong } from "../parts/parts.tsx";
+import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
 import { Heading, csv } from "../parts/sheet.tsx";
@@ -71,7 +71,7 @@ export function AllInstances(): VNode {
     <Frame title={title} {...(host === "" ? {} : { command: `mica host show ${quoted(hostName)}` })}>
       <div class="head"><h1>{title}</h1>{title !== w.title && <a href={fleetLink()}>{w.everything}</a>}<a href="/instances">{w.own}</a></div>
       {c.session?.operator !== true && <p>{accountWords.operatorOnly}</p>}
-      {c.operatorFailure !== null && <div><b>{w.unlisted}</b><Wrong of={c.operatorFailure} /></div>}
+      {c.operatorFailure !== null && <div><b>{w.unlisted}</b><ErrorMessage of={c.operatorFailure} /></div>}
       {known && <>
         <div class="tools">
           <div class="row wrap">

@@ -6,36 +6,36 @@ import {
   createEgressGatewayForm, deleteEgressGatewayForm,
 } from "../forms/gateways.ts";
 import { Called, Id } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 
-async function internetRows(region: string): Promise<Thing[]> {
+async function internetRows(region: string): Promise<Row[]> {
   const [gateways, label] = await Promise.all([describe(region, "internet"), labelsOf(region, "vpc")]);
   return gateways.map((g) => {
     const vpc = label(attachedTo(g));
     return {
       id: g.id,
       cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, vpc || net.internet.detached],
-      deeds: [
-        vpc === "" ? formDeed(net.internet.attach, () => attachGatewayForm(g)) : formDeed(net.internet.detach, () => detachGatewayForm(g, vpc)),
-        formDeed(net.delete, () => deleteInternetGatewayForm(g, vpc)),
+      actions: [
+        vpc === "" ? formAction(net.internet.attach, () => attachGatewayForm(g)) : formAction(net.internet.detach, () => detachGatewayForm(g, vpc)),
+        formAction(net.delete, () => deleteInternetGatewayForm(g, vpc)),
       ],
     };
   });
 }
 
-async function egressRows(region: string): Promise<Thing[]> {
+async function egressRows(region: string): Promise<Row[]> {
   const [gateways, label] = await Promise.all([describe(region, "egress"), labelsOf(region, "vpc")]);
   return gateways.map((g) => ({
     id: g.id,
     cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, label(attachedTo(g))],
-    deeds: [formDeed(net.delete, () => deleteEgressGatewayForm(g))],
+    actions: [formAction(net.delete, () => deleteEgressGatewayForm(g))],
   }));
 }
 
-async function natRows(region: string): Promise<Thing[]> {
+async function natRows(region: string): Promise<Row[]> {
   const [gateways, label] = await Promise.all([describe(region, "nat"), labelsOf(region, "vpc", "subnet")]);
   return gateways.filter((g) => g.node.text("state") !== "deleted").map((g) => {
     const state = g.node.text("state"), reason = g.node.text("failureMessage");
@@ -45,7 +45,7 @@ async function natRows(region: string): Promise<Thing[]> {
         <Called name={g.name} id={g.id} />, <><Status is={state} />{reason !== "" && <p class="poor reason">{reason}</p>}</>,
         g.node.text("natGatewayAddressSet", "item", "publicIp"), label(g.node.text("subnetId")), label(g.node.text("vpcId")),
       ],
-      deeds: state === "pending" || state === "available" ? [formDeed(net.delete, () => deleteNatGatewayForm(g))] : [],
+      actions: state === "pending" || state === "available" ? [formAction(net.delete, () => deleteNatGatewayForm(g))] : [],
     };
   });
 }

@@ -4,7 +4,7 @@ import type { Instance } from "../data/cloud.ts";
 import { createAlarm } from "../forms/alarms.tsx";
 import { openForm } from "../parts/form.ts";
 import { Graph, usePeriod, usePoints } from "../parts/graph.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.graphs;
@@ -37,7 +37,7 @@ export function Graphs({ i }: { i: Instance }): VNode {
   return (
     <div class="graphs">
       <Part title={w.title} more={<>{choice}<button class="btn small" onClick={() => openForm(alarm)}>{alarm.action}…</button></>}>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
         <div class="figures">{kinds.map((k) => <Graph title={k.title} lines={k.lines.map(([name, label]) => ({ label, points: data.get(`m${name}`) ?? [] }))} shown={(value) => shown(k, value)} top={k.percent ? 100 : 1} />)}</div>
       </Part>
     </div>

@@ -8,7 +8,7 @@ import { lastFailures, snapshotsOf, type Snapshot } from "../data/snapshots.ts";
 import { Frame } from "../frame.tsx";
 import { Later } from "../parts/later.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
-import { Meter, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Meter, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { count, plural, since, states, words } from "../words.ts";
 import { Empty } from "./instances.tsx";
 
@@ -113,7 +113,7 @@ function Stopped({ i }: { i: Instance }): VNode {
   return (
     <li class="event">
       <Mark is="failed" />
-      <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {words.home.stopped}</p><p class="why">{i.why}</p><Wrong of={wrong} /></div>
+      <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {words.home.stopped}</p><p class="why">{i.why}</p><ErrorMessage of={wrong} /></div>
       <button class="btn" disabled={busy} onClick={() => run(async () => void await ec2(i.region, "StartInstances", { InstanceId: [i.id] }))}>{words.home.start}</button>
     </li>
   );

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Command, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { Log } from "./log.tsx";
@@ -42,7 +42,7 @@ export function Hood({ i }: { i: Instance }): VNode {
   const [, wrong, run] = useWork();
   const follow = useRoute().searchParams.get("follow") ?? "";
   useEffect(() => run(async () => setExplanation(await json<Explanation>(`operator/instances/${i.id}`))), [i]);
-  if (e === null) return <Wrong of={wrong} />;
+  if (e === null) return <ErrorMessage of={wrong} />;
   const boot = e.Boots?.at(-1), on = e.OnHost, net = on?.network ?? [];
   const tap = net.find((o) => o.Kind === "tap")?.Name;
   const names: readonly (readonly [string, string | undefined])[] = [[w.port, tap], ["MAC", e.Interfaces?.[0]?.MAC], [w.address, i.address], [w.interface, e.Interfaces?.[0]?.ID], [w.instance, i.id]];
@@ -52,7 +52,7 @@ export function Hood({ i }: { i: Instance }): VNode {
       <div class="row wrap follow"><span class="quiet">{w.follow}</span>
         {names.map(([what, name]) => name !== undefined && name !== "" && <button key={what} class={follow === name ? "chip on" : "chip"} aria-pressed={follow === name} onClick={() => setQuery("follow", follow === name ? "" : name)}><b>{what}</b> {name}</button>)}
       </div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <ol class="layers">
         <Layer n={1} title={w.call} what={w.callWhat}><Log key={i.state} row={i.id} /><Command text={`mica log show | grep ${i.id}`} /></Layer>
         <Layer n={2} title={w.place} what={e.Host === null ? w.nowhere : w.on(e.Host.Name)}><p>{boot?.Placement}</p><Command text="mica host list" /></Layer>
@@ -65,7 +65,7 @@ export function Hood({ i }: { i: Instance }): VNode {
             {net.length > 0 && <table class="table"><tbody>{net.map((o) => <tr key={o.Kind + o.Name + o.Command}><td><span class="row"><Mark is={o.Present ? "running" : "failed"} />{!o.Present && <span class="said">{w.missing}</span>}{o.Kind}</span></td><td class="tall">{t(o.Name)}</td><td class="tall"><code>{t(o.Command)}</code></td></tr>)}</tbody></table>}
             {(on.leases ?? []).map((l) => <p class="why">{t(l)}</p>)}
           </Layer>
-          <Layer n={5} title={w.next} what={w.nextWhat}>{(on.next_steps ?? []).length === 0 ? <p class="quiet">{w.nothing}</p> : <ul>{on.next_steps?.map((s) => <li>{t(s)}</li>)}</ul>}{(on.problems ?? []).map((p) => <Wrong of={p} />)}</Layer>
+          <Layer n={5} title={w.next} what={w.nextWhat}>{(on.next_steps ?? []).length === 0 ? <p class="quiet">{w.nothing}</p> : <ul>{on.next_steps?.map((s) => <li>{t(s)}</li>)}</ul>}{(on.problems ?? []).map((p) => <ErrorMessage of={p} />)}</Layer>
         </>}
       </ol>
     </>

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import type { Host } from "../data/cloud.ts";
 import { Graph, usePeriod, usePoints } from "../parts/graph.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { hostWords } from "../words/hosts.ts";
@@ -40,7 +40,7 @@ export function HostGraphs({ host, all }: { host: Host; all: readonly Host[] }):
   return (
     <div class="graphs host">
       <Part title={hostWords.usage} more={<>{all.length > 1 && hostMenu}{periodMenu}</>}>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
         {why !== "" && <p class="quiet">{why}</p>}
         <div class="figures">{graphs.map((g) => (
           <Graph key={g.title} title={g.title} shown={g.shown} top={g.top}

@@ -9,7 +9,7 @@ import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/h
 import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Command, Dialog, Meter, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Dialog, Meter, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { count, since, words } from "../words.ts";
 import { AddHost } from "./add-host.tsx";
@@ -37,7 +37,7 @@ export function Hosts(): VNode {
         <thead><tr><th>Name</th><th>State</th><th>Memory</th><th class="num p3">vCPUs</th><th class="p3">Disk</th><th class="num p2">Instances</th><th class="p2">Zone</th><th class="p4">Version</th><td /></tr></thead>
         <tbody>{c.hosts.map((h) => <Line key={h.ID} h={h} />)}</tbody>
       </table>
-      {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><Wrong of={c.operatorFailure} /></div>}
+      {c.operatorFailure !== null && <div><b>{words.home.hostsUnknown}</b><ErrorMessage of={c.operatorFailure} /></div>}
       {c.hosts.length > 0 && <Inventory />}
       <DedicatedCores hosts={c.hosts} />
       <BGPSessions hosts={c.hosts} />
@@ -65,7 +65,7 @@ function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
   return (
     <Dialog label={h.Name} onClose={close}>
       <div class="again findings">
-        <h2>{h.Name}</h2><Wrong of={wrong} />
+        <h2>{h.Name}</h2><ErrorMessage of={wrong} />
         {wrong === null && <p role="status">{checks === null ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
         {found.map((c) => <div key={c.name} class="event"><Mark is={c.status === "FAIL" ? "failed" : "warn"} /><div><p><b>{c.name}</b>: {c.detail}</p>{c.fix !== undefined && <p class="why">{c.fix}</p>}</div></div>)}
         <Command text="mica doctor" />
@@ -87,7 +87,7 @@ function HostData({ h, close }: { h: Host; close: () => void }): VNode {
   return (
     <Dialog label={dataWords.title(h.Name)} onClose={close}>
       <div class="again findings">
-        <h2>{dataWords.title(h.Name)}</h2><Wrong of={wrong} />
+        <h2>{dataWords.title(h.Name)}</h2><ErrorMessage of={wrong} />
         {wrong === null && <p role="status">{detail === null ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
         {[...lost, ...all.filter((i) => i.saved !== undefined)].slice(0, listed).map((i) => (
           <div key={i.id} class="event">
@@ -139,7 +139,7 @@ function Line({ h }: { h: Host }): VNode {
         {h.CoresProblem !== undefined && h.CoresProblem !== "" && <p class="why">{coreWords.problem(h.CoresProblem)}</p>}
         {stopped > 0 && <p class="why">{hostWords.stoppedByDrain(stopped)}</p>}
         {stopped > 0 && !h.Cordoned && <button class="btn small" onClick={() => openForm(startDrainedForm(h))}>{words.actions.start}…</button>}
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
       </td>
       <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB} />
       <td class="num p3">{h.UsedVCPUs} <span class="faint">of {h.VCPUs}{h.Arch === "arm64" && ", arm64"}</span></td>

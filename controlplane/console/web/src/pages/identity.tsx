@@ -8,28 +8,28 @@ import { deleteUser } from "../forms/users.tsx";
 import { Frame } from "../frame.tsx";
 import { useAnswer } from "../parts/answer.ts";
 import { openForm } from "../parts/form.ts";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { common, policies as w, roles, users } from "../words/access.ts";
 import { AccessKeys, Devices, Password } from "./credentials.tsx";
 
-async function attachedRows(p: Principal): Promise<Thing[]> {
+async function attachedRows(p: Principal): Promise<Row[]> {
   return (await attachedPolicies(p)).map((a) => {
     const arn = a.text("PolicyArn"), name = a.text("PolicyName");
     return {
       id: arn,
       cells: [<span class="reason" title={arn}>{name}</span>],
-      deeds: [{ name: w.detach, sure: w.detached(name, p.name), run: () => callIAM(`Detach${p.kind}Policy`, { ...named(p), PolicyArn: arn }) }],
+      actions: [{ name: w.detach, sure: w.detached(name, p.name), run: () => callIAM(`Detach${p.kind}Policy`, { ...named(p), PolicyArn: arn }) }],
     };
   });
 }
 
-async function inlineRows(p: Principal): Promise<Thing[]> {
+async function inlineRows(p: Principal): Promise<Row[]> {
   return (await inlineNames(p)).map((name) => ({
     id: name,
     cells: [<span class="reason">{name}</span>],
-    deeds: [
-      formDeed(common.edit, () => editInlinePolicy(p, name)),
+    actions: [
+      formAction(common.edit, () => editInlinePolicy(p, name)),
       { name: common.delete, sure: w.goes(name), run: () => callIAM(`Delete${p.kind}Policy`, { ...named(p), PolicyName: name }) },
     ],
   }));
@@ -41,7 +41,7 @@ function Trust({ role }: { role: string }): VNode {
   const edit = <button class="btn small" disabled={busy} onClick={() => run(async () => openForm(await editTrust(role)))}>{roles.editTrust}…</button>;
   return (
     <Part title={roles.trust} more={<span class="push row">{edit}</span>}>
-      <Wrong of={wrong ?? failure} />
+      <ErrorMessage of={wrong ?? failure} />
       {document !== undefined && <pre class="out" tabIndex={0}>{document}</pre>}
     </Part>
   );
@@ -58,7 +58,7 @@ export function Identity({ kind, name }: { kind: string; name: string }): VNode 
         <h1 class="cut">{name}</h1><span class="quiet">{texts.kind}</span>
         <button class="btn push" disabled={busy} onClick={remove}>{texts.delete}…</button>
       </div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <List global title={w.managed} none={w.noManaged} columns={[[common.name, "tall"]]} create={[attachPolicy(p)]} load={() => attachedRows(p)} />
       <List global title={w.inline} none={w.noInline} columns={[[common.name, "tall"]]} create={[addInlinePolicy(p)]} load={() => inlineRows(p)} />
       {isUser ? <><Password user={name} /><Devices user={name} /><AccessKeys user={name} /></> : <Trust role={name} />}

@@ -5,7 +5,7 @@ import { cloud, useCloud } from "../data/cloud.ts";
 import { cancelImport, dismissImport, listImports, type ImportTask } from "../data/images.ts";
 import { useUploads, type Upload } from "../data/uploads.ts";
 import { confirm } from "../parts/form.ts";
-import { Meter, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Meter, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { imageWords as w } from "../words/images.ts";
 
 interface ItemProps {
@@ -27,8 +27,8 @@ function Item({ name, step, share, failure, remove }: ItemProps): VNode {
     <li>
       <div class="row wrap"><b class="name" title={name}>{name}</b>{failure === null && <span class="quiet">{step}</span>}{button}</div>
       {failure === null && <Meter share={0} soon={share} />}
-      <Wrong of={failure} />
-      <Wrong of={wrong} />
+      <ErrorMessage of={failure} />
+      <ErrorMessage of={wrong} />
     </li>
   );
 }
@@ -55,5 +55,5 @@ export function Imports(): VNode | null {
     return () => void (current = false);
   }, [c.rest, c.loaded]);
   if (tasks.length + uploads.length === 0 && wrong === null) return null;
-  return <Part title={w.imports}><Wrong of={wrong} /><ul class="imports">{uploads.map(uploadItem)}{tasks.map(taskItem)}</ul></Part>;
+  return <Part title={w.imports}><ErrorMessage of={wrong} /><ul class="imports">{uploads.map(uploadItem)}{tasks.map(taskItem)}</ul></Part>;
 }

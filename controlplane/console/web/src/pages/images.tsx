@@ -6,25 +6,25 @@ import { deleteImage, isoSnapshotOf, listImages, setShared } from "../data/image
 import { catalogForm, uploadForm, urlForm } from "../forms/images.tsx";
 import { Frame } from "../frame.tsx";
 import { Called, Id, When } from "../parts/cells.tsx";
-import { List, type Deed, type Thing } from "../parts/list.tsx";
+import { List, type Action, type Row } from "../parts/list.tsx";
 import { go } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { imageWords as w } from "../words/images.ts";
 import { Imports } from "./image-imports.tsx";
 
-function deedsOf(region: string, image: Node): Deed[] {
+function actionsOf(region: string, image: Node): Action[] {
   const id = image.text("imageId"), name = image.text("name") || id, shared = image.text("isPublic") === "true";
   const available = image.text("imageState") === "available", mine = image.text("imageOwnerId") === cloud.session?.account;
   const inRegion = (cloud.session?.regions.length ?? 0) > 1 ? `&region=${region}` : "";
-  const deeds: Deed[] = available ? [{ name: w.launch, singleRow: true, run: async () => go(`/launch?image=${id}${inRegion}`) }] : [];
+  const actions: Action[] = available ? [{ name: w.launch, singleRow: true, run: async () => go(`/launch?image=${id}${inRegion}`) }] : [];
   if (mine && available && cloud.session?.operator === true) {
-    deeds.push({ name: shared ? w.unshare : w.share, sure: (shared ? w.unshareText : w.shareText)(name), run: () => setShared(region, id, !shared) });
+    actions.push({ name: shared ? w.unshare : w.share, sure: (shared ? w.unshareText : w.shareText)(name), run: () => setShared(region, id, !shared) });
   }
-  if (mine) deeds.push({ name: w.delete, sure: w.deleteText(name, shared), run: () => deleteImage(region, id) });
-  return deeds;
+  if (mine) actions.push({ name: w.delete, sure: w.deleteText(name, shared), run: () => deleteImage(region, id) });
+  return actions;
 }
 
-function rowOf(region: string, image: Node): Thing {
+function rowOf(region: string, image: Node): Row {
   const id = image.text("imageId"), owner = image.text("imageOwnerId");
   const gib = image.list("blockDeviceMapping").reduce((sum, device) => sum + Number(device.text("ebs", "volumeSize")), 0);
   const size = isoSnapshotOf(image) === "" ? `${gib} GiB` : w.isoSize(image.list("blockDeviceMapping")[1]?.text("ebs", "volumeSize") ?? "");
@@ -35,7 +35,7 @@ function rowOf(region: string, image: Node): Thing {
       <Called name={image.text("name")} id={id} />, <Id of={id} />, size, image.tags()["mica:login-user"] ?? <span class="faint">{w.unknownUser}</span>,
       access, image.text("architecture"), image.text("bootMode") || "BIOS", image.text("imageState"), <When at={image.time("creationDate")} />,
     ],
-    deeds: deedsOf(region, image),
+    actions: actionsOf(region, image),
   };
 }
 
@@ -51,11 +51,11 @@ export const Images = (): VNode => (
     <List title={words.places.images} none={w.none} columns={columns} create={[catalogForm(), urlForm(), uploadForm()]}
       load={async (region) => (await listImages(region)).map((image) => rowOf(region, image))} />
     <List title={words.templates.title} none={words.templates.none} columns={[["Name"], ["ID", "p2"], ["Version", "num p2"], ["Age", "p2"]]}
-      load={async (r) => (await ec2(r, "DescribeLaunchTemplates")).list("launchTemplates").map((t): Thing => {
+      load={async (r) => (await ec2(r, "DescribeLaunchTemplates")).list("launchTemplates").map((t): Row => {
         const id = t.text("launchTemplateId"), name = t.text("launchTemplateName");
         return {
           id, cells: [<Called name={name} id={id} />, <Id of={id} />, t.text("defaultVersionNumber"), <When at={t.time("createTime")} />],
-          deeds: [
+          actions: [
             { name: words.templates.launch, singleRow: true, run: async () => {
               const made = (await ec2(r, "RunInstances", { "LaunchTemplate.LaunchTemplateId": id, MinCount: 1, MaxCount: 1 })).list("instancesSet")[0]?.text("instanceId") ?? "";
               await cloud.some([made]);

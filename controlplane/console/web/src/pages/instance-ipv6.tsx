@@ -5,7 +5,7 @@ import type { Instance } from "../data/cloud.ts";
 import { ipv6BlocksOf } from "../data/ipv6.ts";
 import { describe, ifPermitted, type Resource } from "../data/resources.ts";
 import { confirm, openForm } from "../parts/form.ts";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 
@@ -62,5 +62,5 @@ function Addresses({ nic, named }: { nic: Nic; named: boolean }): VNode {
 export function InstanceIPv6({ i }: { i: Instance }): VNode | null {
   const [nics, failure] = useResource(() => ifPermitted(nicsOf(i)));
   if (!nics?.length) return null;
-  return <Part title={w.title}>{nics.map((n) => <Addresses key={n.eni.id} nic={n} named={nics.length > 1} />)}<Wrong of={failure} /></Part>;
+  return <Part title={w.title}>{nics.map((n) => <Addresses key={n.eni.id} nic={n} named={nics.length > 1} />)}<ErrorMessage of={failure} /></Part>;
 }

@@ -4,7 +4,7 @@ import { ec2 } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { grantedLANs } from "../data/lans.ts";
 import { useAnswer } from "../parts/answer.ts";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { lanWords } from "../words/lans.ts";
 
 const w = lanWords.instance;
@@ -25,7 +25,7 @@ export function InstanceLANs({ i }: { i: Instance }): VNode {
     <Part title={w.title}>
       <dl class="facts">{lines?.map((l) => <><dt>{l.lan}</dt><dd>{l.text}</dd></>)}</dl>
       <p class="why">{w.help}</p>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
     </Part>
   );
 }

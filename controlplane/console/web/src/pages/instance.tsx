@@ -4,7 +4,7 @@ import { ec2, json } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { Frame } from "../frame.tsx";
 import { Mark } from "../parts/mark.tsx";
-import { Part, Wrong } from "../parts/parts.tsx";
+import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { since, states, words } from "../words.ts";
 import { Actions, toInstances } from "./instances.tsx";
 import { Details } from "./details.tsx";
@@ -91,7 +91,7 @@ function Output({ i }: { i: Instance }): VNode {
   return (
     <>
       <section class="term" aria-label={w.serial}><header><b>{w.serial}</b></header><div class="view" tabIndex={0}><pre>{text}</pre></div></section>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import { fleetLink } from "../data/fleet.ts";
 import { Frame } from "../frame.tsx";
 import { confirm } from "../parts/form.ts";
 import { Named } from "../parts/mark.tsx";
-import { Command, Copy, Dialog, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Copy, Dialog, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, setQuery, useRoute } from "../parts/route.ts";
 import { Rows } from "../parts/rows.tsx";
 import { Heading, csv, useChoice, useColumns } from "../parts/sheet.tsx";
@@ -156,14 +156,14 @@ export function Actions({ on, gone }: { on: readonly Instance[]; gone?: () => vo
       {can("running", "pending", "stopping") && <button class="btn small" disabled={busy} onClick={stop}>{words.actions.stop}…</button>}
       {can("running") && <button class="btn small" disabled={busy} onClick={reboot}>{words.actions.reboot}…</button>}
       {can("running", "pending", "stopping", "stopped", "failed") && <button class="btn small danger" disabled={busy} onClick={() => end(true)}>{words.actions.terminate}…</button>}
-      {!ending && <Wrong of={wrong} />}
+      {!ending && <ErrorMessage of={wrong} />}
       {ending && (
         <Dialog label={words.terminate.title(on.length)} onClose={() => end(false)}>
           <div class="again">
             <h2>{words.terminate.title(on.length)}</h2>
             <p class="names">{on.slice(0, 20).map((i) => <Named i={i} />)}{on.length > 20 && ` and ${on.length - 20} more`}</p>
             <p>{words.terminate.what(volumes)}</p>
-            <Wrong of={wrong} />
+            <ErrorMessage of={wrong} />
             <div class="row"><button class="btn main danger" disabled={busy} onClick={() => each("TerminateInstances")}>{words.terminate.go(on.length)}</button><button class="btn" onClick={() => end(false)}>{words.terminate.cancel}</button></div>
           </div>
         </Dialog>

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { json, messageOf } from "../data/api.ts";
 import { Sheets } from "../parts/mark.tsx";
-import { Field, Wrong, useWork } from "../parts/parts.tsx";
+import { Field, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { classWords } from "../words/classes.ts";
 
 const w = classWords.join;
@@ -38,7 +38,7 @@ function ChoosePassword({ of }: { of: Invitation }): VNode {
       <dl class="facts"><dt>{classWords.columns.account}</dt><dd><code>{of.account_name}</code></dd><dt>{w.user}</dt><dd><code>root</code></dd></dl>
       <Field label={w.password} help={w.passwordHelp}>{input(first)}</Field>
       <Field label={w.again}>{input(second)}</Field>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <button class="btn main" disabled={busy}>{w.go}</button>
     </form>
   );
@@ -55,7 +55,7 @@ export function Join(): VNode {
     <div class="door">
       <main>
         <h1 class="row"><Sheets />Mica</h1>
-        {wrong !== null && <><Wrong of={wrong} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
+        {wrong !== null && <><ErrorMessage of={wrong} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
         {invited !== null && <ChoosePassword of={invited} />}
       </main>
     </div>

@@ -4,7 +4,7 @@ import { useCloud } from "../data/cloud.ts";
 import { grantedLANs, operatedLANs, type OperatedLAN } from "../data/lans.ts";
 import { addLANForm, editLANForm, removeLANForm } from "../forms/lans.ts";
 import { Called } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { count } from "../words.ts";
 import { lanWords as w } from "../words/lans.ts";
 
@@ -15,7 +15,7 @@ function Hosts({ of: { hosts } }: { of: OperatedLAN }): VNode {
   return <>{w.usable(hosts.filter((h) => h.usable).length, hosts.length)}{notes.map((note) => <p class="why reason">{note}</p>)}</>;
 }
 
-function operatedRow(l: OperatedLAN): Thing {
+function operatedRow(l: OperatedLAN): Row {
   const device = [l.device, Object.keys(l.host_devices).length > 0 && w.perHost, l.vlan !== 0 && w.inVLAN(l.vlan)].filter(Boolean).join(", ");
   return {
     id: l.outpost_arn,
@@ -23,15 +23,15 @@ function operatedRow(l: OperatedLAN): Thing {
       <Called name={l.name} id="" />, device, <Hosts of={l} />, l.accounts.map((a) => a.name).join(", "), count(l.instances.length),
       <Arn of={l.outpost_arn} />,
     ],
-    deeds: [formDeed(w.form.editShort, () => editLANForm(l)), formDeed(w.form.removeShort, () => removeLANForm(l))],
+    actions: [formAction(w.form.editShort, () => editLANForm(l)), formAction(w.form.removeShort, () => removeLANForm(l))],
   };
 }
 
 export function LANs(): VNode {
   const t = w.columns;
   if (useCloud().session?.operator !== true) {
-    const load = async (region: string): Promise<Thing[]> =>
-      (await grantedLANs(region)).map((l) => ({ id: l.arn, cells: [<Called name={l.name} id="" />, <Arn of={l.arn} />], deeds: [] }));
+    const load = async (region: string): Promise<Row[]> =>
+      (await grantedLANs(region)).map((l) => ({ id: l.arn, cells: [<Called name={l.name} id="" />, <Arn of={l.arn} />], actions: [] }));
     return <List polled title={w.title} none={w.noneGranted} columns={[[t.name], [t.arn]]} load={load} />;
   }
   return (

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { createLANSubnet, lanOrderOf } from "../data/lans.ts";
 import { subnetOf } from "../data/launch.ts";
-import { Field, Wrong, useWork } from "../parts/parts.tsx";
+import { Field, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { lanWords } from "../words/lans.ts";
 import { Tick, type Props } from "./launch-fields.tsx";
 
@@ -28,7 +28,7 @@ export function LANFields({ draft, offer, set, reload }: Props & { reload: () =>
         <Tick label={w.only} on={draft.lanOnly} set={(lanOnly) => set({ lanOnly })} />
         <p class="why">{lan.only ? w.onlyHelp : w.second}</p>
         {lan.subnet === "" && <div><button type="button" class="btn" disabled={busy || primary === undefined} onClick={create}>{w.createSubnet}</button></div>}
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
       </>}
     </>
   );

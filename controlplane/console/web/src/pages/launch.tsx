@@ -8,7 +8,7 @@ import { Launcher, addKey, paramsOf, resolve, saveTemplate, whoReaches, type Res
 import { namesOf } from "../data/numbering.ts";
 import { tools, type Order, type Tool } from "../data/tools.ts";
 import { Frame } from "../frame.tsx";
-import { Copy, Wrong, useWork } from "../parts/parts.tsx";
+import { Copy, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { sizeWords } from "../words/instance-settings.ts";
@@ -51,7 +51,7 @@ function Template({ order, save }: { order: Order; save: (name: string) => Promi
         <button type="button" class="btn" disabled={busy || name === ""} onClick={submit}>{t.save}</button>
       </div>
       {order.newGroup !== null && <p class="why">{t.noGroup}</p>}
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
     </div>
   );
 }
@@ -75,7 +75,7 @@ function Code({ order, draft }: { order: Order; draft: Draft }): VNode {
 /** What the launch would create, and who could connect to it. `quiet` hides a refusal. */
 function Summary({ draft, offer, resolved, quiet }: { draft: Draft; offer: Offer; resolved: Resolved; quiet: boolean }): VNode | null {
   const { order, size, invalid } = resolved;
-  if (invalid !== null) return <Wrong of={invalid} />;
+  if (invalid !== null) return <ErrorMessage of={invalid} />;
   if (draft.image === "" || size === null) return null;
   const params = paramsOf(addsKey(draft) ? { ...order, key: "" } : order);
   const names = order.numbering === null ? [] : namesOf(order.numbering, order.count);
@@ -139,7 +139,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
         <aside class="plan">
           <h2>{w.plan}</h2>
           <Summary draft={draft} offer={offer} resolved={resolved} quiet={wrong !== null} />
-          <Wrong of={wrong} />
+          <ErrorMessage of={wrong} />
           {wrong !== null && launcher.launched.length > 0 && <a href={list}>{w.showLaunched}</a>}
           <button class="btn main" disabled={!ready}>{w.go(order.count)} <kbd>Ctrl ⏎</kbd></button>
           <Template order={order} save={async (name) => saveTemplate(offer.region, name, await prepare())} />

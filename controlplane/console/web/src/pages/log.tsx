@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { When } from "../parts/cells.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
 
 const w = words.log;
@@ -34,7 +34,7 @@ export function Log({ row = "" }: { row?: string }): VNode {
       clearTimeout(timer);
     };
   }, [row]);
-  if (entries.length === 0) return <Wrong of={wrong} />;
+  if (entries.length === 0) return <ErrorMessage of={wrong} />;
   return (
     <table class="table">
       <thead><tr><th class="num">{w.entry}</th><th class="num p2">{w.term}</th><th>{w.what}</th><th class="p2 wide">{w.rows}</th><th class="p3">{w.age}</th></tr></thead>

@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { useCloud, type Cloud } from "../data/cloud.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 
@@ -44,7 +44,7 @@ export function Matrix(): VNode {
         {protocol !== "icmp" && <input class="input port" aria-label={reach.portLabel} value={port} inputMode="numeric" pattern="[0-9]{1,5}" onInput={(e) => setQuery("port", e.currentTarget.value)} />}
         <span class="quiet">{w.help}</span>
       </div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       {found !== null && (ends.length < 2 ? <p class="quiet">{w.none}</p> : (
         <div class="matrix" tabIndex={0}>
           <table>

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.may;
@@ -34,7 +34,7 @@ export function May(): VNode {
         <input class="input narrow" name="resource" aria-label={w.resource} placeholder={w.resource} />
         <button class="btn" disabled={busy}>{w.ask}</button>
       </form>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       {e !== null && (
         <div role="status">
           <p class="row"><Mark is={e.decision === "allowed" ? "done" : "no"} /><b>{e.decision === "allowed" ? w.yes : w.no}</b></p>

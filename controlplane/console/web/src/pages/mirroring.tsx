@@ -5,7 +5,7 @@ import {
   addRuleForm, createFilterForm, createSessionForm, createTargetForm, deleteFilterForm, deleteSessionForm, deleteTargetForm, interfaceChoices, removeRuleForm, ruleText, rulesOf,
 } from "../forms/mirroring.ts";
 import { Called } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { mirror as w } from "../words/mirroring.ts";
 import { net } from "../words/network.ts";
 
@@ -14,7 +14,7 @@ async function interfaceLabels(region: string): Promise<(id: string) => string> 
   return (id) => choices.find((c) => c.value === id)?.label ?? id;
 }
 
-async function sessionRows(region: string): Promise<Thing[]> {
+async function sessionRows(region: string): Promise<Row[]> {
   const [sessions, label, source] = await Promise.all([describe(region, "mirrorSession"), labelsOf(region, "mirrorTarget", "mirrorFilter"), interfaceLabels(region)]);
   return sessions.map((s) => ({
     id: s.id,
@@ -22,28 +22,28 @@ async function sessionRows(region: string): Promise<Thing[]> {
       <Called name={s.name} id={s.id} />, source(s.node.text("networkInterfaceId")), label(s.node.text("trafficMirrorTargetId")),
       label(s.node.text("trafficMirrorFilterId")), s.node.text("virtualNetworkId"),
     ],
-    deeds: [formDeed(net.delete, () => deleteSessionForm(s))],
+    actions: [formAction(net.delete, () => deleteSessionForm(s))],
   }));
 }
 
-async function targetRows(region: string): Promise<Thing[]> {
+async function targetRows(region: string): Promise<Row[]> {
   const [targets, receiver] = await Promise.all([describe(region, "mirrorTarget"), interfaceLabels(region)]);
   return targets.map((t) => ({
     id: t.id,
     cells: [<Called name={t.name} id={t.id} />, t.node.text("networkLoadBalancerArn").split("/")[2] ?? receiver(t.node.text("networkInterfaceId"))],
-    deeds: [formDeed(net.delete, () => deleteTargetForm(t))],
+    actions: [formAction(net.delete, () => deleteTargetForm(t))],
   }));
 }
 
-async function filterRows(region: string): Promise<Thing[]> {
+async function filterRows(region: string): Promise<Row[]> {
   return (await describe(region, "mirrorFilter")).map((f) => {
     const rules = rulesOf(f).map(ruleText);
     return {
       id: f.id,
       cells: [<Called name={f.name} id={f.id} />, rules.length === 0 ? w.filters.noRules : <>{rules.map((text) => <p key={text}>{text}</p>)}</>],
-      deeds: [
-        formDeed(w.rules.add, () => addRuleForm(f)), ...(rules.length > 0 ? [formDeed(w.rules.remove, () => removeRuleForm(f))] : []),
-        formDeed(net.delete, () => deleteFilterForm(f)),
+      actions: [
+        formAction(w.rules.add, () => addRuleForm(f)), ...(rules.length > 0 ? [formAction(w.rules.remove, () => removeRuleForm(f))] : []),
+        formAction(net.delete, () => deleteFilterForm(f)),
       ],
     };
   });

@@ -10,35 +10,35 @@ import { createDashboard } from "../forms/dashboards.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { Graph, usePeriod, usePoints, type Query } from "../parts/graph.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { alarms as w, dashboards } from "../words/monitoring.ts";
 import { Topics } from "./topics.tsx";
 
-function alarmRow(region: string, a: Node): Thing {
+function alarmRow(region: string, a: Node): Row {
   const name = a.text("AlarmName"), state = a.text("StateValue"), acts = a.text("ActionsEnabled") === "true", alarm = { "AlarmNames.member": [name] };
   const [shape, label] = state === "OK" ? (["running", w.ok] as const) : state === "ALARM" ? (["failed", w.fires] as const) : (["stopped", w.noData] as const);
   return {
     id: a.text("AlarmArn"),
     cells: [<Called name={name} id="" />, <Condition is={shape}>{label}</Condition>, <When at={a.time("StateUpdatedTimestamp")} />, a.text("StateReason")],
-    deeds: [
-      ...(a.text("MetricName") === "" ? [] : [formDeed(w.edit, () => editAlarm(region, a))]), // composite alarms and metric math need the API
+    actions: [
+      ...(a.text("MetricName") === "" ? [] : [formAction(w.edit, () => editAlarm(region, a))]), // composite alarms and metric math need the API
       { name: acts ? w.mute : w.unmute, run: () => cloudwatch(region, acts ? "DisableAlarmActions" : "EnableAlarmActions", alarm) },
       { name: words.lists.delete, sure: w.goes(name), run: () => cloudwatch(region, "DeleteAlarms", alarm) },
     ],
   };
 }
 
-async function dashboardRows(region: string): Promise<Thing[]> {
+async function dashboardRows(region: string): Promise<Row[]> {
   return (await pages((more) => cloudwatch(region, "ListDashboards", more), "DashboardEntries")).map((d) => {
     const name = d.text("DashboardName");
     const remove = (): Promise<unknown> => cloudwatch(region, "DeleteDashboards", { "DashboardNames.member": [name] });
     return {
       id: name,
       cells: [<Link to={`/monitoring/${encodeURIComponent(name)}`} name={name} />, <When at={d.time("LastModified")} />],
-      deeds: [{ name: words.lists.delete, sure: dashboards.goes(name), run: remove }],
+      actions: [{ name: words.lists.delete, sure: dashboards.goes(name), run: remove }],
     };
   });
 }
@@ -84,7 +84,7 @@ const figure = new Intl.NumberFormat("en-GB", { notation: "compact", maximumSign
 function Metrics({ widget, region, period }: { widget: Written; region: string; period: number }): VNode {
   const lines = linesOf(widget);
   const [data, wrong] = usePoints(text(widget["region"]) ?? region, lines, period);
-  return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><Wrong of={wrong} /></div>;
+  return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><ErrorMessage of={wrong} /></div>;
 }
 
 function Dashboard({ name }: { name: string }): VNode {
@@ -96,7 +96,7 @@ function Dashboard({ name }: { name: string }): VNode {
   return (
     <Frame title={name} command={`aws cloudwatch get-dashboard --dashboard-name ${quoted(name)}`}>
       <div class="head"><h1>{name}</h1>{choice}</div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <div class="graphs dashboard"><div class="figures">{widgets.map((x) => {
         const widget = object(x["properties"]);
         if (x["type"] === "text") return <p class="note">{text(widget["markdown"])}</p>;

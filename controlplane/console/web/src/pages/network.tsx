@@ -7,7 +7,7 @@ import type { Way as PacketWay } from "../data/packet.ts";
 import { quoted } from "../data/tools.ts";
 import { Frame } from "../frame.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { plural, states, words } from "../words.ts";
 import { net } from "../words/network.ts";
@@ -93,7 +93,7 @@ function Map_(): VNode {
   const sum = c.failure !== null ? "" : w.sum(all.length, all.reduce((n, v) => n + v.subnets.length, 0), [...inside.values()].reduce((n, l) => n + l.length, 0));
   return (
     <Page at="map" command="aws ec2 describe-route-tables" {...(vpcs === null ? {} : { sum })}>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <div class="net">
         {vpcs !== null && (all.length === 0 ? <p class="quiet">{w.none}</p> : <table class="map"><caption class="said">{w.caption}</caption>{all.map((v) => <Part key={v.id} v={v} inside={inside} wide={Math.min(lines, Math.max(...all.map((x) => x.ways.length)))} from={from} to={to} way={way} />)}</table>)}
         <aside class="path" aria-label={w.question}><h2>{w.question}</h2><Packet changes={c.rest} onWay={setWay} /></aside>

@@ -8,7 +8,7 @@ import { gatewayOf, letIn, tryPacket, type Way } from "../data/packet.ts";
 import { confirm } from "../parts/form.ts";
 import { DraftInput } from "../parts/draft.tsx";
 import { Mark } from "../parts/mark.tsx";
-import { Wrong, useWork } from "../parts/parts.tsx";
+import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 
@@ -83,7 +83,7 @@ export function Packet({ to, changes, onWay }: Props): VNode {
         {protocol !== "icmp" && <div class="field"><label for="packet-port">{w.portLabel}</label><input class="input" id="packet-port" value={port} inputMode="numeric" pattern="[0-9]{1,5}" required onInput={(e) => setQuery("port", e.currentTarget.value)} /></div>}
         <button class="btn main" disabled={busy}>{w.send}</button>
       </div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       {way !== null && (
         <div class="stack" role="status">
           <p class={way.found ? "notice" : "notice bad"}><Mark is={way.found ? "done" : "failed"} /><span><b>{way.found ? w.arrives : w.stopped}</b>{way.stops.map((s) => <span class="stop">{s}</span>)}</span></p>

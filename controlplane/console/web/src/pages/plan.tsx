@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { about, ec2Version, form, type Params } from "../data/api.ts";
 import { money } from "../data/money.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
 import { launchWords as w } from "../words/launch.ts";
 
@@ -62,7 +62,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         {made?.price !== undefined && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}
-      {!quiet && <Wrong of={wrong} />}
+      {!quiet && <ErrorMessage of={wrong} />}
     </>
   );
 }

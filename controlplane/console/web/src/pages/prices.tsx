@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { done, json } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { currencyForm, offeringForm, priceForm, setPrice, type Price } from "../forms/prices.ts";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
 import { CostsFrame } from "./costs-frame.tsx";
 
@@ -17,21 +17,21 @@ const post = (path: string, command: string) => async (): Promise<void> => {
   done({ command });
 };
 
-async function priceRows(): Promise<Thing[]> {
+async function priceRows(): Promise<Row[]> {
   const { currency, prices } = await json<{ currency: string; prices: Price[] }>("operator/prices");
   return prices.map((x) => ({
     id: x.name, cells: [<span class="reason">{x.name}</span>, `${x.price} ${currency}`, x.unit],
-    deeds: [formDeed(w.edit, () => priceForm(x)), ...(x.default ? [] : [{ name: w.reset, run: () => setPrice(x.name, null) }])],
+    actions: [formAction(w.edit, () => priceForm(x)), ...(x.default ? [] : [{ name: w.reset, run: () => setPrice(x.name, null) }])],
   }));
 }
 
-const offeringRows = async (): Promise<Thing[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
-  id, cells: [<span class="reason">{description}</span>], deeds: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
+const offeringRows = async (): Promise<Row[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
+  id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
 }));
 
-const purchaseRows = async (): Promise<Thing[]> => (await json<Purchase[]>("operator/commitments")).map((x) => ({
+const purchaseRows = async (): Promise<Row[]> => (await json<Purchase[]>("operator/commitments")).map((x) => ({
   id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
-  deeds: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
+  actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
 }));
 
 export function Prices(): VNode {

@@ -5,33 +5,33 @@ import { nameInARN } from "../data/balancers.ts";
 import { describe, labelsOf } from "../data/resources.ts";
 import { createEndpointForm, createServiceForm, deleteEndpoint, deleteService, editServiceForm, listAll, requireSuccess } from "../forms/privatelink.ts";
 import { Called, Id } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
 import { link as w } from "../words/privatelink.ts";
 
-async function serviceRows(region: string): Promise<Thing[]> {
+async function serviceRows(region: string): Promise<Row[]> {
   return (await listAll(region, "DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet")).map((s) => {
     const id = s.text("serviceId"), name = s.tags()["Name"] ?? "";
     return {
       id,
       cells: [<Called name={name} id={id} />, s.text("serviceName"), s.list("networkLoadBalancerArnSet").map((a) => nameInARN(a.text())).join(", ")],
-      deeds: [
-        formDeed(w.edit, () => editServiceForm(region, s)),
+      actions: [
+        formAction(w.edit, () => editServiceForm(region, s)),
         { name: net.delete, sure: w.serviceGoes(name || id), run: () => deleteService(region, id) },
       ],
     };
   });
 }
 
-async function connectionRows(region: string): Promise<Thing[]> {
+async function connectionRows(region: string): Promise<Row[]> {
   return (await listAll(region, "DescribeVpcEndpointConnections", "vpcEndpointConnectionSet")).map((c) => {
     const id = c.text("vpcEndpointId"), state = c.text("vpcEndpointState"), ServiceId = c.text("serviceId");
     const decide = (action: string) => () => requireSuccess(ec2(region, action, { ServiceId, VpcEndpointId: [id] }));
     return {
       id,
       cells: [<Id of={id} />, <Status is={state} />, c.text("vpcEndpointOwner"), ServiceId],
-      deeds: [
+      actions: [
         ...(state === "pendingAcceptance" || state === "rejected" ? [{ name: w.accept, run: decide("AcceptVpcEndpointConnections") }] : []),
         ...(state === "rejected" || state === "deleting" ? [] : [{ name: w.reject, sure: w.rejected(id), run: decide("RejectVpcEndpointConnections") }]),
       ],
@@ -39,14 +39,14 @@ async function connectionRows(region: string): Promise<Thing[]> {
   });
 }
 
-async function endpointRows(region: string): Promise<Thing[]> {
+async function endpointRows(region: string): Promise<Row[]> {
   const [endpoints, label] = await Promise.all([describe(region, "endpoint", { "vpc-endpoint-type": "Interface" }), labelsOf(region, "vpc")]);
   return endpoints.map((e) => ({
     id: e.id,
     cells: [
       <Called name={e.name} id={e.id} />, <Status is={e.node.text("state")} />, e.node.text("dnsEntrySet", "item", "dnsName"), label(e.node.text("vpcId")),
     ],
-    deeds: e.node.text("state") === "deleting" ? [] : [{ name: net.delete, sure: w.endpointGoes(e.label), run: () => deleteEndpoint(e) }],
+    actions: e.node.text("state") === "deleting" ? [] : [{ name: net.delete, sure: w.endpointGoes(e.label), run: () => deleteEndpoint(e) }],
   }));
 }
 

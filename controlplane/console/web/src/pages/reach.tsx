@@ -11,7 +11,7 @@ import { quoted } from "../data/tools.ts";
 import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Command, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
@@ -101,7 +101,7 @@ function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
         <input class="input cidr" aria-label={w.fromLabel} placeholder="0.0.0.0/0" value={source} onInput={(e) => setSource(e.currentTarget.value)} />
         <button class="btn" disabled={busy}>{w.open}</button>
       </form>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
     </>
   );
 }
@@ -129,7 +129,7 @@ export function Reach({ i }: { i: Instance }): VNode {
         <ul class="reach">{rules.map((r) => <li key={r.id}><Mark is="running" /><div><p><b>{r.who}</b></p><p class="why">{r.what}</p></div><button class="btn plain small" onClick={() => close(r)}>{w.close}</button></li>)}</ul>
       ))}
       <OpenPort i={i} opened={() => count((k) => k + 1)} />
-      <Wrong of={unread} />
+      <ErrorMessage of={unread} />
       {i.windows && <WindowsLogin i={i} />}
       {!i.windows && i.key !== "" && i.publicAddress !== "" && <SSH i={i} closed={rules?.every((r) => !r.ssh) === true} />}
       <details><summary>{w.try}</summary><Packet to={i} changes={changes} /></details>

@@ -6,7 +6,7 @@ import { fleetLink } from "../data/fleet.ts";
 import { Link, When } from "../parts/cells.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Command, Dialog, Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Dialog, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { rebalanceWords as w } from "../words/migration.ts";
@@ -65,7 +65,7 @@ function DryRun({ close }: { close: () => void }): VNode {
   return (
     <Dialog label={w.dryRun} onClose={close}>
       <div class="again findings">
-        <h2>{w.dryRun}</h2><Wrong of={failure} />
+        <h2>{w.dryRun}</h2><ErrorMessage of={failure} />
         {failure === null && <p role="status">{plan === undefined ? w.reading : plan?.Moves.length === 0 ? w.nothing : ""}</p>}
         {plan?.Moves.map((m) => (
           <div key={m.Instance} class="event"><Mark is="moving" /><div><p><b>{w.wouldMove(m.Instance, m.FromName, m.ToName)}</b></p><p class="why">{m.Why}</p></div></div>
@@ -113,7 +113,7 @@ function Section({ changed }: { changed: () => void }): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/rebalancing"), true);
   const [busy, wrong, run] = useWork();
   const [planning, plan] = useState(false);
-  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><Wrong of={failure} /></Part>;
+  if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   const turnOff = async (): Promise<void> => {
     await json("operator/rebalancing", "PUT", { enabled: false });
     done({ command: "mica rebalance off" });
@@ -127,7 +127,7 @@ function Section({ changed }: { changed: () => void }): VNode | null {
         {state.Enabled && <button class="btn small" disabled={busy} onClick={() => run(turnOff)}>{w.turnOff}</button>}
       </span>
     }>
-      <Wrong of={wrong ?? failure} />
+      <ErrorMessage of={wrong ?? failure} />
       <p class="quiet">{w.state(state.Enabled, state.CPUPercent, state.MemoryPercent, state.PeriodSeconds)} {state.Enabled && state.Moves.length === 0 && w.noMoves}</p>
       {state.Moves.length > 0 && <Moves all={state.Moves} />}
       {planning && <DryRun close={() => plan(false)} />}

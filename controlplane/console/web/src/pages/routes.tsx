@@ -6,13 +6,13 @@ import {
   addRouteForm, createTableForm, deleteRouteForm, deleteTableForm, destinationOf, renameTableForm, replaceRouteForm, subnetAssociations, targetOf,
 } from "../forms/routes.ts";
 import { Id, Link, instance } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 
-async function tableRows(region: string): Promise<Thing[]> {
+async function tableRows(region: string): Promise<Row[]> {
   const [tables, label] = await Promise.all([describe(region, "table"), labelsOf(region, "vpc")]);
   return tables.map((t) => ({
     id: t.id,
@@ -20,7 +20,7 @@ async function tableRows(region: string): Promise<Thing[]> {
       <Link to={`/network/${t.id}`} name={t.label} />, <Id of={t.id} />, label(t.node.text("vpcId")), t.node.list("routeSet").length,
       net.table.usedBy(subnetAssociations(t).length, isMainTable(t.node)),
     ],
-    deeds: [formDeed(net.rename, () => renameTableForm(t)), ...(isMainTable(t.node) ? [] : [formDeed(net.delete, () => deleteTableForm(t))])],
+    actions: [formAction(net.rename, () => renameTableForm(t)), ...(isMainTable(t.node) ? [] : [formAction(net.delete, () => deleteTableForm(t))])],
   }));
 }
 
@@ -31,7 +31,7 @@ export const RouteTables = (): VNode => (
   />
 );
 
-async function routeRows({ region, id }: Resource): Promise<Thing[]> {
+async function routeRows({ region, id }: Resource): Promise<Row[]> {
   const [tables, label] = await Promise.all([describe(region, "table", { "route-table-id": id }), labelsOf(region, "internet", "egress", "nat", "peering")]);
   return tables.flatMap((table) => table.node.list("routeSet").map((route) => {
     const to = targetOf(route), fixed = to === "local" || to.startsWith("vpce-");
@@ -39,7 +39,7 @@ async function routeRows({ region, id }: Resource): Promise<Thing[]> {
     return {
       id: destinationOf(route),
       cells: [destinationOf(route), <>{to.startsWith("i-") ? instance(to) : <span class="name">{label(to)}</span>}{lost}</>],
-      deeds: fixed ? [] : [formDeed(net.route.replace, () => replaceRouteForm(table, route)), formDeed(net.delete, () => deleteRouteForm(table, route))],
+      actions: fixed ? [] : [formAction(net.route.replace, () => replaceRouteForm(table, route)), formAction(net.delete, () => deleteRouteForm(table, route))],
     };
   }));
 }
@@ -48,7 +48,7 @@ export function RouteTable({ id }: { id: string }): VNode {
   const [table, failure] = useResource(async () =>
     (await Promise.all((cloud.session?.regions ?? []).map((region) => describe(region, "table", { "route-table-id": id })))).flat()[0]);
   if (table === null) return <p>{words.rules.missing(id)}</p>;
-  if (table === undefined) return <Wrong of={failure} />;
+  if (table === undefined) return <ErrorMessage of={failure} />;
   return (
     <>
       <div class="head">

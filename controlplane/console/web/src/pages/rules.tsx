@@ -8,7 +8,7 @@ import { isDualStack } from "../data/ipv6.ts";
 import { covers, ipv6Only, overlap, type Rule } from "../data/rules.ts";
 import { confirm } from "../parts/form.ts";
 import { Mark, Named } from "../parts/mark.tsx";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { plural, words } from "../words.ts";
 
@@ -105,7 +105,7 @@ export function Group({ id }: { id: string }): VNode {
     }) });
   });
   if (group === null) return <p>{w.missing(id)}</p>;
-  if (group === undefined) return <Wrong of={wrong} />;
+  if (group === undefined) return <ErrorMessage of={wrong} />;
   const members = membersOf(id), warning = members.length === 1 ? "" : sharedWarning(id);
   const add = (egress: boolean) => (g: Given): void => act(async () => {
     const p = "IpPermissions.1.", none = g.protocol === "icmp" || g.protocol === "-1" || g.from === "";
@@ -120,7 +120,7 @@ export function Group({ id }: { id: string }): VNode {
   return (
     <>
       <div class="head"><h2>{group.name}</h2><span class="quiet">{group.what}</span><span class="id">{id}</span></div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <div class="halves">{side(false)}{side(true)}</div>
       <Part title={w.members}><p class="names">{members.slice(0, 100).map((i) => <Named i={i} />)}{members.length > 100 && <a href={`/instances?find=${id}`}>{plural(members.length, "instance")}</a>}</p></Part>
     </>
@@ -144,7 +144,7 @@ export function Acl({ id }: { id: string }): VNode {
     }) });
   });
   if (acl === null) return <p>{w.missing(id)}</p>;
-  if (acl === undefined) return <Wrong of={wrong} />;
+  if (acl === undefined) return <ErrorMessage of={wrong} />;
   const add = (egress: boolean) => (g: Given): void => act(() => ec2(acl.region, "CreateNetworkAclEntry", {
     NetworkAclId: id, RuleNumber: g.number, Egress: egress, RuleAction: g.allow ? "allow" : "deny", Protocol: { tcp: "6", udp: "17", icmp: "1", icmpv6: "58" }[protocolOf(g)] ?? g.protocol,
     ...(g.peer.includes(":") ? { Ipv6CidrBlock: g.peer } : { CidrBlock: g.peer }),
@@ -154,7 +154,7 @@ export function Acl({ id }: { id: string }): VNode {
   return (
     <>
       <div class="head"><h2>{acl.name}</h2><span class="id">{id}</span></div>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <div class="halves">{side(false)}{side(true)}</div>
     </>
   );

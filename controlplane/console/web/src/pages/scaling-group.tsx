@@ -7,8 +7,8 @@ import { deleteScalingGroupForm, editScalingGroupForm } from "../forms/scaling.t
 import { Frame } from "../frame.tsx";
 import { Id, When, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, type Thing } from "../parts/list.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { List, type Row } from "../parts/list.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { net } from "../words/network.ts";
@@ -20,19 +20,19 @@ const w = words.scaling;
 /** A group has a status only while it is being deleted. */
 export const isDeleting = (group: Node): boolean => group.text("Status") !== "";
 
-const instanceRow = (i: Node): Thing => ({
+const instanceRow = (i: Node): Row => ({
   id: i.text("InstanceId"),
   cells: [instance(i.text("InstanceId")), <Id of={i.text("InstanceId")} />, <Status is={i.text("LifecycleState")} />, i.text("HealthStatus"), i.text("AvailabilityZone"), i.text("InstanceType")],
-  deeds: [],
+  actions: [],
 });
 
-const activityRow = (a: Node): Thing => ({
+const activityRow = (a: Node): Row => ({
   id: a.text("ActivityId"),
   cells: [
     <><p>{a.text("Description")}</p><p class="why">{a.text("Cause")} {a.text("StatusMessage")}</p></>,
     <Status is={a.text("StatusCode")} />, <When at={a.time("StartTime")} />,
   ],
-  deeds: [],
+  actions: [],
 });
 
 function Summary({ region, group }: { region: string; group: Node }): VNode {
@@ -41,7 +41,7 @@ function Summary({ region, group }: { region: string; group: Node }): VNode {
   return (
     <>
       <span class="quiet">{[w.groupIn(region), sizes, ...(policy ? [scaling.tracks(targetCPU(policy))] : [])].join(", ")}</span>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {isDeleting(group) ? <Status is={scaling.deleting} /> : (
         <span class="push row">
           <FormButton label={net.edit} form={() => editScalingGroupForm(region, group)} />
@@ -69,7 +69,7 @@ export function ScalingGroupPage({ region, name }: { region: string; name: strin
   return (
     <Frame title={name} command={`aws autoscaling describe-scaling-activities --auto-scaling-group-name ${quoted(name)}`}>
       <div class="head"><h1>{name}</h1>{group && <Summary region={region} group={group} />}</div>
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
       {group && <SuspendedProcesses region={region} group={group} />}
       {group === null ? <p>{words.rules.missing(name)}</p> : (
         <>

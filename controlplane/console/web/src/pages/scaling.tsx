@@ -7,7 +7,7 @@ import { createBalancerForm, deleteBalancerForm, deleteTargetGroupForm } from ".
 import { createScalingGroupForm, sizesOf } from "../forms/scaling.ts";
 import { Frame } from "../frame.tsx";
 import { Id, Link, When, instance } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { useRoute } from "../parts/route.ts";
 import { Status } from "../parts/status.tsx";
 import { net } from "../words/network.ts";
@@ -19,7 +19,7 @@ import { ScalingGroupPage, isDeleting } from "./scaling-group.tsx";
 
 const w = words.scaling;
 
-function groupRow(region: string, g: Node): Thing {
+function groupRow(region: string, g: Node): Row {
   const name = g.text("AutoScalingGroupName"), { MinSize: min, DesiredCapacity: desired, MaxSize: max } = sizesOf(g);
   const resize = (by: number) => () => autoscaling(region, "SetDesiredCapacity", { AutoScalingGroupName: name, DesiredCapacity: desired + by });
   const inService = g.list("Instances").filter((i) => i.text("LifecycleState") === "InService").length;
@@ -29,32 +29,32 @@ function groupRow(region: string, g: Node): Thing {
       <Link to={`/scaling/${region}/${encodeURIComponent(name)}`} name={name} />, isDeleting(g) ? <Status is={scaling.deleting} /> : inService,
       desired, min, max, <When at={g.time("CreatedTime")} />,
     ],
-    deeds: [
+    actions: [
       ...(desired < max ? [{ name: w.more, run: resize(1) }] : []),
       ...(desired > min ? [{ name: w.fewer, sure: w.oneGoes(name), run: resize(-1) }] : []),
     ],
   };
 }
 
-const balancerRow = (b: Balancer): Thing => ({
+const balancerRow = (b: Balancer): Row => ({
   id: b.arn,
   cells: [
     <Link to={`/scaling/load-balancers/${b.region}/${b.name}`} name={b.name} />, <Status is={b.node.text("State", "Code")} />,
     b.type, <Id of={b.node.text("DNSName")} />,
   ],
-  deeds: [formDeed(net.delete, () => deleteBalancerForm(b))],
+  actions: [formAction(net.delete, () => deleteBalancerForm(b))],
 });
 
-function targetGroupRow(region: string, g: Node): Thing {
+function targetGroupRow(region: string, g: Node): Row {
   const balancers = g.list("LoadBalancerArns").map((a) => nameInARN(a.text())).join(", ");
   return {
     id: g.text("TargetGroupArn"),
     cells: [<span class="name">{g.text("TargetGroupName")}</span>, `${g.text("Protocol")} ${g.text("Port")}`, balancers || balancing.group.unused],
-    deeds: balancers === "" ? [formDeed(net.delete, () => deleteTargetGroupForm(region, g))] : [],
+    actions: balancers === "" ? [formAction(net.delete, () => deleteTargetGroupForm(region, g))] : [],
   };
 }
 
-function spotRow(region: string, s: Node): Thing {
+function spotRow(region: string, s: Node): Row {
   const id = s.text("spotInstanceRequestId");
   const cancel = { name: w.cancel, sure: w.requestGoes(id), run: () => ec2(region, "CancelSpotInstanceRequests", { SpotInstanceRequestId: [id] }) };
   return {
@@ -63,7 +63,7 @@ function spotRow(region: string, s: Node): Thing {
       <Id of={id} />, <Status is={s.text("state")} />, instance(s.text("instanceId")),
       s.text("launchSpecification", "instanceType"), s.text("status", "message"),
     ],
-    deeds: /open|active/.test(s.text("state")) ? [cancel] : [],
+    actions: /open|active/.test(s.text("state")) ? [cancel] : [],
   };
 }
 

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type RFB from "@novnc/novnc";
 import { sleep } from "../data/api.ts";
 import { keys, strokesOf, type Key } from "../data/strokes.ts";
-import { Wrong } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { GuestHead, ReadOnly, refused, socketTo } from "./terminal.tsx";
 
@@ -126,7 +126,7 @@ function Paste({ screen, done }: { screen: { readonly current: RFB | null }; don
     <form class="paste" onSubmit={(e) => void type(e)}>
       <textarea class="input editor" rows={3} aria-label={w.text} placeholder={w.text} spellcheck={false} value={text} onInput={(e) => setText(e.currentTarget.value)} autofocus />
       <div class="row wrap"><button class="btn main" disabled={text === "" || left > 0}>{left > 0 ? w.left(left) : w.type}</button><button type="button" class="btn" onClick={done}>{w.cancel}</button><span class="why">{w.layout}</span></div>
-      {wrong !== "" && <Wrong of={wrong} />}
+      {wrong !== "" && <ErrorMessage of={wrong} />}
     </form>
   );
 }

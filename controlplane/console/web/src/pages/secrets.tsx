@@ -8,8 +8,8 @@ import { setTagForm } from "../forms/tags.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
-import { Wrong } from "../parts/parts.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
 import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
@@ -19,32 +19,32 @@ import { tagWords } from "../words/tags.ts";
 const active = (s: Secret): boolean => s.DeletedDate === undefined;
 const stateOf = (s: Secret): string => (active(s) ? w.active : w.scheduled);
 
-const secretRow = (s: Secret): Thing => ({
+const secretRow = (s: Secret): Row => ({
   id: s.ARN,
   cells: [
     <Link to={`/secrets/${regionOf(s)}?name=${encodeURIComponent(s.Name)}`} name={s.Name} />,
     stateOf(s), s.Description ?? "", <When at={new Date(s.LastChangedDate * 1000)} />,
   ],
-  deeds: [
-    active(s) ? formDeed(w.show, () => showValue(s)) : { name: w.restore, run: () => change(s, "RestoreSecret") },
-    formDeed(words.lists.delete, () => deleteSecret(s)),
+  actions: [
+    active(s) ? formAction(w.show, () => showValue(s)) : { name: w.restore, run: () => change(s, "RestoreSecret") },
+    formAction(words.lists.delete, () => deleteSecret(s)),
   ],
 });
 
-async function versionRows(s: Secret): Promise<Thing[]> {
+async function versionRows(s: Secret): Promise<Row[]> {
   const { Versions } = await ask<{ Versions: Version[] }>(s, "ListSecretVersionIds", { IncludeDeprecated: true }); // one page holds all
   const current = Versions.find((v) => v.VersionStages?.includes("AWSCURRENT"))?.VersionId;
   return Versions.reverse().map(({ VersionId: id, VersionStages = [], CreatedDate }) => {
     const run = (): Promise<void> => change(s, "UpdateSecretVersionStage", { VersionStage: "AWSCURRENT", MoveToVersionId: id, RemoveFromVersionId: current });
-    const deeds = [formDeed(w.show, () => showValue(s, id)), ...(id === current ? [] : [{ name: w.makeCurrent, sure: w.becomesCurrent(id), singleRow: true, run }])];
-    return { id, cells: [<Called name={id} id="" />, VersionStages.join(", "), <When at={new Date(CreatedDate * 1000)} />], deeds: active(s) ? deeds : [] };
+    const actions = [formAction(w.show, () => showValue(s, id)), ...(id === current ? [] : [{ name: w.makeCurrent, sure: w.becomesCurrent(id), singleRow: true, run }])];
+    return { id, cells: [<Called name={id} id="" />, VersionStages.join(", "), <When at={new Date(CreatedDate * 1000)} />], actions: active(s) ? actions : [] };
   });
 }
 
 function SecretPage({ region, name }: { region: string; name: string }): VNode {
   const [s, failure] = useResource(() => secrets<Secret>(region, "DescribeSecret", { SecretId: name })
     .catch((e: unknown) => (failedWith(e, "ResourceNotFoundException") ? undefined : Promise.reject(e))));
-  if (s === undefined || s === null) return <><Wrong of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
+  if (s === undefined || s === null) return <><ErrorMessage of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>
       <dl class="facts">

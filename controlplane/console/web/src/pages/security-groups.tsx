@@ -5,7 +5,7 @@ import { describe, failedWith, labelsOf, type Resource } from "../data/resources
 import { ownerOf } from "../data/vpc-delete.ts";
 import { createACLForm, createGroupForm, deleteACLForm } from "../forms/security-groups.ts";
 import { Id } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
 import { plural, words } from "../words.ts";
 
@@ -39,7 +39,7 @@ async function deleteGroup(g: Resource): Promise<void> {
   });
 }
 
-async function groupRows(region: string): Promise<Thing[]> {
+async function groupRows(region: string): Promise<Row[]> {
   const [groups, label, usersOf] = await Promise.all([describe(region, "group"), labelsOf(region, "vpc"), usersOfGroups(region)]);
   return groups.map((g) => ({
     id: g.id,
@@ -47,16 +47,16 @@ async function groupRows(region: string): Promise<Thing[]> {
       <Name of={g} />, <Id of={g.id} />, <span class="name">{g.node.text("groupDescription")}</span>,
       plural(g.node.list("ipPermissions").length, "rule"), usersOf(g.id), label(g.node.text("vpcId")),
     ],
-    deeds: g.name === "default" ? [] : [{ name: net.delete, sure: w.goes(g.name), run: () => deleteGroup(g) }],
+    actions: g.name === "default" ? [] : [{ name: net.delete, sure: w.goes(g.name), run: () => deleteGroup(g) }],
   }));
 }
 
-async function aclRows(region: string): Promise<Thing[]> {
+async function aclRows(region: string): Promise<Row[]> {
   const [acls, label] = await Promise.all([describe(region, "acl"), labelsOf(region, "vpc")]);
   return acls.map((a) => ({
     id: a.id,
     cells: [<Name of={a} />, <Id of={a.id} />, words.rules.subnets(a.node.list("associationSet").length), label(a.node.text("vpcId"))],
-    deeds: a.node.text("default") === "true" ? [] : [formDeed(net.delete, () => deleteACLForm(a))],
+    actions: a.node.text("default") === "true" ? [] : [formAction(net.delete, () => deleteACLForm(a))],
   }));
 }
 

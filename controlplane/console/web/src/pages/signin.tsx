@@ -4,7 +4,7 @@ import { Failure, json } from "../data/api.ts";
 import type { Session } from "../data/cloud.ts";
 import { leaveFor } from "../data/issuer.ts";
 import { Sheets } from "../parts/mark.tsx";
-import { Command, Field, Wrong, useWork } from "../parts/parts.tsx";
+import { Command, Field, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.signIn;
@@ -31,7 +31,7 @@ export function KeyForm({ label, then }: Props): VNode {
     <form class="stack" onSubmit={send}>
       <Field label={words.signIn.key}>{(id) => <input class="input" id={id} ref={key} autocomplete="username" spellcheck={false} autofocus />}</Field>
       <Field label={words.signIn.secret}>{(id) => <input class="input" id={id} ref={secret} type="password" autocomplete="current-password" />}</Field>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <button class="btn main" disabled={busy}>{label}</button>
     </form>
   );
@@ -74,7 +74,7 @@ export function PasswordForm({ label, then }: Props): VNode {
       {field("Password", w.password, "current-password")}
       {more.includes("Code") && field("Code", w.code, "one-time-code")}
       {more.includes("NewPassword") && field("NewPassword", w.fresh, "new-password")}
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <button class="btn main" disabled={busy}>{label}</button>
     </form>
   );
@@ -88,7 +88,7 @@ function IssuerForm(): VNode {
     <form class="stack" onSubmit={(e) => { e.preventDefault(); run(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? "")); }}>
       <Field label={w.account}>{(id) => <input class="input" id={id} ref={account} required autocomplete="organization" spellcheck={false} />}</Field>
       <Field label={w.role}>{(id) => <input class="input" id={id} ref={role} required spellcheck={false} />}</Field>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
       <button class="btn main" disabled={busy}>{w.leave}</button>
     </form>
   );
@@ -111,7 +111,7 @@ export function SignIn({ then, wrong }: { then: (s: Session) => void; wrong: unk
     <div class="door">
       <main>
         <h1 class="row"><Sheets />Mica</h1>
-        <Wrong of={wrong} />
+        <ErrorMessage of={wrong} />
         <Ways label={words.signIn.go} then={then} />
         <p class="quiet">{words.signIn.where}</p>
         <Command text="mica console-login" />

@@ -5,7 +5,7 @@ import { useCloud, type Instance } from "../data/cloud.ts";
 import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf, type InstanceSnapshot, type Job } from "../data/instance-snapshots.ts";
 import { cloneForm, imageForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
 import { confirm, openForm } from "../parts/form.ts";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { moment, since, words } from "../words.ts";
 import { snapshotWords as w } from "../words/storage.ts";
 
@@ -30,7 +30,7 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
       <div>
         <p class="reason"><b>{s.name}</b> <span class="quiet" title={moment(created)}>{w.summary(since(created), s.volumes.length, sizeOf(s))}</span></p>
         {s.state === "pending" && <p class="why">{w.pending(s.percent)}</p>}
-        {s.state === "failed" && <Wrong of={words.volumes.shotFailed(s.reason ?? "")} />}
+        {s.state === "failed" && <ErrorMessage of={words.volumes.shotFailed(s.reason ?? "")} />}
       </div>
       <span class="row wrap">
         {s.state === "available" && i.state !== "terminated" && (
@@ -41,7 +41,7 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
         )}
         <button class="btn plain small" onClick={remove}>{w.delete}</button>
       </span>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
     </li>
   );
 }
@@ -63,7 +63,7 @@ export function Snapshots({ i }: { i: Instance }): VNode {
         {list.all?.length === 0 && <p class="quiet">{w.none}</p>}
         <ul class="disks">{list.all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
       </div>
-      <Wrong of={list.failure} />
+      <ErrorMessage of={list.failure} />
     </Part>
   );
 }
@@ -106,7 +106,7 @@ export function Jobs({ i }: { i: Instance }): VNode {
     <>
       {state.jobs?.map((job) => <JobNotice key={job.id} job={job} dismiss={() => dismiss(job)} />)}
       {unfinished && <p class="notice warn">{w.unfinished}</p>}
-      <Wrong of={undismissed ?? state.failure} />
+      <ErrorMessage of={undismissed ?? state.failure} />
     </>
   );
 }

@@ -8,7 +8,7 @@ import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm, restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
 import { Frame } from "../frame.tsx";
 import { Called, Id, When, instance } from "../parts/cells.tsx";
-import { List, formDeed, type Deed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { words } from "../words.ts";
 import { snapshotWords, volumeWords } from "../words/storage.ts";
 
@@ -17,19 +17,19 @@ const noVolume = "vol-ffffffff";
 
 const w = words.lists;
 
-function volumeRow(v: Volume): Thing {
+function volumeRow(v: Volume): Row {
   const { id, region } = v, name = labelOf(v);
-  const deeds: Deed[] = [
+  const actions: Action[] = [
     { name: w.snapshot, run: () => ec2(region, "CreateSnapshot", { VolumeId: id, Description: name || id }) },
-    formDeed(volumeWords.resize, () => resizeVolumeForm(v)),
+    formAction(volumeWords.resize, () => resizeVolumeForm(v)),
   ];
-  if (canDetach(v)) deeds.push(formDeed(volumeWords.detach, () => detachVolumeForm(v)));
-  if (v.state === "available") deeds.push(formDeed(volumeWords.attach, () => attachVolumeForm(v)));
+  if (canDetach(v)) actions.push(formAction(volumeWords.detach, () => detachVolumeForm(v)));
+  if (v.state === "available") actions.push(formAction(volumeWords.attach, () => attachVolumeForm(v)));
   if (v.instance === "" && v.state !== "deleting") {
-    deeds.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
+    actions.push({ name: w.delete, sure: w.volumeGoes(name || id, String(v.size)), run: () => ec2(region, "DeleteVolume", { VolumeId: id }) });
   }
   const cells = [<Called name={name} id={id} />, <Id of={id} />, `${v.size} GiB`, v.type, v.state, instance(v.instance), <When at={v.created} />];
-  return { id, deeds, cells };
+  return { id, actions, cells };
 }
 
 /** The cells for a snapshot's name and state. A phone has no State column, so a failure is also below the name. */
@@ -39,35 +39,35 @@ function nameAndState(name: string, id: string, state: string, failure: string |
   return [<><Called name={name} id={id} /><span class="sub">{reason}</span></>, reason];
 }
 
-function instanceSnapshotRow(region: string, s: InstanceSnapshot): Thing {
+function instanceSnapshotRow(region: string, s: InstanceSnapshot): Row {
   const i = cloud.instances.get(s.instance_id), live = i !== undefined && i.state !== "terminated";
-  const deeds: Deed[] = !live || s.state !== "available" ? [] : [
-    formDeed(snapshotWords.rollBack, () => rollbackForm(i, s)),
-    formDeed(snapshotWords.clone, () => cloneForm(i, s)),
+  const actions: Action[] = !live || s.state !== "available" ? [] : [
+    formAction(snapshotWords.rollBack, () => rollbackForm(i, s)),
+    formAction(snapshotWords.clone, () => cloneForm(i, s)),
   ];
-  deeds.push({ name: w.delete, sure: snapshotWords.goes(s.name, i?.name || s.instance_name), run: () => deleteSnapshot(region, s) });
+  actions.push({ name: w.delete, sure: snapshotWords.goes(s.name, i?.name || s.instance_name), run: () => deleteSnapshot(region, s) });
   const [name, state] = nameAndState(s.name, s.id, s.state === "pending" ? `pending ${s.percent}%` : s.state, s.state === "failed" ? s.reason ?? "" : null);
   const of = live ? instance(i.id) : <span class="reason">{cloud.loaded ? snapshotWords.terminated(s.instance_name) : s.instance_name}</span>;
-  return { id: s.id, deeds, cells: [name, <Id of={s.id} />, of, `${sizeOf(s)} GiB`, state, <When at={new Date(s.created)} />] };
+  return { id: s.id, actions, cells: [name, <Id of={s.id} />, of, `${sizeOf(s)} GiB`, state, <When at={new Date(s.created)} />] };
 }
 
 /** `root` is the snapshot's volume, if that is the root volume of a running instance. */
-function snapshotRow(region: string, s: Node, device: string | undefined, root: Volume | undefined): Thing {
+function snapshotRow(region: string, s: Node, device: string | undefined, root: Volume | undefined): Row {
   const id = s.text("snapshotId"), status = s.text("status");
   const label = (s.tags()["Name"] ?? s.text("description")) + (device === undefined ? "" : ` (${device})`);
-  const restore = formDeed(volumeWords.restoreShort, () => restoreVolumeForm(region, [{ value: id, label: label || id }]));
-  const deeds: Deed[] = status === "completed" ? [restore] : [];
+  const restore = formAction(volumeWords.restoreShort, () => restoreVolumeForm(region, [{ value: id, label: label || id }]));
+  const actions: Action[] = status === "completed" ? [restore] : [];
   // A snapshot with a device belongs to an instance snapshot, which has its own rollback.
-  if (status === "completed" && root !== undefined && device === undefined) deeds.push(formDeed(snapshotWords.rollBack, () => rollBackRootForm(root, id)));
-  deeds.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
+  if (status === "completed" && root !== undefined && device === undefined) actions.push(formAction(snapshotWords.rollBack, () => rollBackRootForm(root, id)));
+  actions.push({ name: w.delete, sure: w.snapshotGoes(id), run: () => ec2(region, "DeleteSnapshot", { SnapshotId: id }) });
   const failure = status === "error" ? s.text("statusMessage") : null;
   const [name, state] = nameAndState(label, id, status === "pending" ? `${status} ${s.text("progress")}` : status, failure);
   const volume = s.text("volumeId") === noVolume ? "" : <Id of={s.text("volumeId")} />;
-  return { id, deeds, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When at={s.time("startTime")} />] };
+  return { id, actions, cells: [name, <Id of={id} />, `${s.text("volumeSize")} GiB`, volume, state, <When at={s.time("startTime")} />] };
 }
 
 /** The volumes of one instance snapshot have the same name, so their rows also show the device. */
-async function snapshotRows(region: string): Promise<Thing[]> {
+async function snapshotRows(region: string): Promise<Row[]> {
   const [all, whole, volumes] = await Promise.all([
     ec2(region, "DescribeSnapshots", { Owner: ["self"] }),
     instanceSnapshots(region).catch(() => []), // the list of instance snapshots shows this failure

@@ -3,18 +3,18 @@ import type { VNode } from "preact";
 import { networksOf, type Subnet, type Vpc } from "../data/network.ts";
 import { createSubnetForm, deleteSubnetForm, editSubnetForm } from "../forms/subnets.ts";
 import { Called } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 
 const w = words.lists;
 
-function row(v: Vpc, s: Subnet): Thing {
+function row(v: Vpc, s: Subnet): Row {
   const targets = s.ways.map((id) => v.ways.find((x) => x.id === id)?.name ?? id).join(", ");
   return {
     id: s.id,
     cells: [<Called name={s.name || s.id} id={s.cidr} />, ["", s.cidr].includes(s.ipv6) ? s.cidr : `${s.cidr}, ${s.ipv6}`, s.free, targets || w.noWay, v.name, s.zone],
-    deeds: [formDeed(net.edit, () => editSubnetForm(v.region, s.id)), formDeed(net.delete, () => deleteSubnetForm(v.region, s.id))],
+    actions: [formAction(net.edit, () => editSubnetForm(v.region, s.id)), formAction(net.delete, () => deleteSubnetForm(v.region, s.id))],
   };
 }
 

@@ -5,18 +5,18 @@ import { findTagged, type Tagged } from "../data/tags.ts";
 import { removeTagsForm, setTagForm, tagByARN } from "../forms/tags.ts";
 import { Frame } from "../frame.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, filterOf, formDeed, type Thing } from "../parts/list.tsx";
+import { List, filterOf, formAction, type Row } from "../parts/list.tsx";
 import { go, useRoute } from "../parts/route.ts";
 import { hasWords, textOf } from "../parts/sheet.tsx";
 import { words } from "../words.ts";
 import { tagWords as w } from "../words/tags.ts";
 
-function row(r: Tagged): Thing {
+function row(r: Tagged): Row {
   const [, , service, region, , ...name] = r.ResourceARN.split(":");
   return {
     id: r.ResourceARN,
     cells: [<span title={r.ResourceARN}>{name.join(":")}</span>, r.Tags.map((t) => `${t.Key}=${t.Value}`).join(", "), service, region],
-    deeds: [formDeed(w.set, () => setTagForm([r])), formDeed(w.remove, () => removeTagsForm([r]))],
+    actions: [formAction(w.set, () => setTagForm([r])), formAction(w.remove, () => removeTagsForm([r]))],
   };
 }
 

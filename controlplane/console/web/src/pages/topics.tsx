@@ -4,18 +4,18 @@ import { sns } from "../data/api.ts";
 import { subscriptionsIn, topicName, topicsIn, type Subscription } from "../data/topics.ts";
 import { addSubscription, confirmSubscription, newTopic, sendTest } from "../forms/topics.tsx";
 import { Called } from "../parts/cells.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { words } from "../words.ts";
 import { topics as w } from "../words/monitoring.ts";
 
-async function topicRows(region: string): Promise<Thing[]> {
+async function topicRows(region: string): Promise<Row[]> {
   return (await topicsIn(region)).map((arn) => ({
     id: arn,
     cells: [<Called name={topicName(arn)} id="" />, <span class="id reason">{arn}</span>],
-    deeds: [
-      formDeed(w.subscribe, () => addSubscription(region, arn)),
-      formDeed(w.test, () => sendTest(region, arn)),
+    actions: [
+      formAction(w.subscribe, () => addSubscription(region, arn)),
+      formAction(w.test, () => sendTest(region, arn)),
       { name: words.lists.delete, sure: w.goes(topicName(arn)), run: () => sns(region, "DeleteTopic", { TopicArn: arn }) },
     ],
   }));
@@ -27,14 +27,14 @@ function State({ of: s }: { of: Subscription }): VNode {
   return <>{state}<p class="why reason">{s.problem}</p></>;
 }
 
-async function subscriptionRows(region: string): Promise<Thing[]> {
+async function subscriptionRows(region: string): Promise<Row[]> {
   return (await subscriptionsIn(region)).map((s) => {
     const topic = topicName(s.topic);
     const unsubscribe = { name: w.unsubscribe, sure: w.unsubscribes(s.endpoint, topic), run: () => sns(region, "Unsubscribe", { SubscriptionArn: s.arn }) };
     return {
       id: `${s.topic} ${s.arn || s.endpoint}`,
       cells: [<><span class="recipient">{s.endpoint}</span><span class="sub">{topic}</span></>, <Called name={topic} id="" />, <State of={s} />],
-      deeds: [s.arn === "" ? formDeed(w.confirm, () => confirmSubscription(region, s)) : unsubscribe],
+      actions: [s.arn === "" ? formAction(w.confirm, () => confirmSubscription(region, s)) : unsubscribe],
     };
   });
 }

@@ -10,7 +10,7 @@ import { isRootDevice, listVolumes, type Volume } from "../data/volumes.ts";
 import { ejectCDForm, insertCDForm } from "../forms/cds.ts";
 import { addVolumeForm, attachToInstanceForm, canDetach, detachVolumeForm, resizeVolumeForm, restoreVolumeForm } from "../forms/volumes.tsx";
 import { openForm } from "../parts/form.ts";
-import { Part, Wrong, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { natural, since, words } from "../words.ts";
 import { cdWords } from "../words/cds.ts";
 import { volumeWords as w } from "../words/storage.ts";
@@ -51,7 +51,7 @@ function SnapshotStatus({ of }: { of: readonly Snapshot[] }): VNode {
     <>
       {of.length === 0 && <p class="why">{w.noShot}</p>}
       {pending !== undefined && <p class="why">{w.making} {pending.progress}</p>}
-      {last?.state === "error" && <Wrong of={words.volumes.shotFailed(last.reason)} />}
+      {last?.state === "error" && <ErrorMessage of={words.volumes.shotFailed(last.reason)} />}
       {good !== undefined && <p class="why">{w.shot(since(good.at))}</p>}
     </>
   );
@@ -78,7 +78,7 @@ function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: re
         {canDetach(v) && <button class="btn plain small" onClick={() => openForm(detachVolumeForm(v))}>{w.detach}…</button>}
         {sources.length > 0 && <button class="btn plain small" onClick={() => openForm(restoreVolumeForm(i.region, sources, i))}>{w.restore}…</button>}
       </span>
-      <Wrong of={wrong} />
+      <ErrorMessage of={wrong} />
     </li>
   );
 }
@@ -117,7 +117,7 @@ export function Volumes({ i }: { i: Instance }): VNode {
           <button class="btn" onClick={() => openForm(insertCDForm(i, volumes.map((v) => v.device)))}>{cdWords.insert}…</button>
         </div>
       )}
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
     </Part>
   );
 }

@@ -7,16 +7,16 @@ import { blocksOf } from "../data/vpc-create.ts";
 import { deleteVpcForm, editVpcForm, vpcWizard } from "../forms/vpcs.tsx";
 import { Called, Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
-import { List, formDeed, type Thing } from "../parts/list.tsx";
+import { List, formAction, type Row } from "../parts/list.tsx";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 
-const row = (vpc: Resource): Thing => ({
+const row = (vpc: Resource): Row => ({
   id: vpc.id,
   cells: [
     <Called name={vpc.label} id={vpc.id} />, <Id of={vpc.id} />, blocksOf(vpc).map(formatBlock).join(", "), ipv6BlocksOf(vpc.node).join(", "), vpc.region,
   ],
-  deeds: [formDeed(net.edit, () => editVpcForm(vpc)), formDeed(net.delete, () => deleteVpcForm(vpc))],
+  actions: [formAction(net.edit, () => editVpcForm(vpc)), formAction(net.delete, () => deleteVpcForm(vpc))],
 });
 
 export const Vpcs = (): VNode => (

@@ -1,10 +1,10 @@
 /** A button that opens a form which must be loaded first. */
 import type { VNode } from "preact";
 import { openForm, type Form } from "./form.ts";
-import { Wrong, useWork } from "./parts.tsx";
+import { ErrorMessage, useWork } from "./parts.tsx";
 
 /** Shows the reason beside the button if the form cannot be loaded. */
 export function FormButton({ label, form }: { label: string; form: () => Form | Promise<Form> }): VNode {
   const [, wrong, run] = useWork();
-  return <><Wrong of={wrong} /><button class="btn small" onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
+  return <><ErrorMessage of={wrong} /><button class="btn small" onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
 }

@@ -6,7 +6,7 @@ import { cloud } from "../data/cloud.ts";
 import { words } from "../words.ts";
 import { FormInput, initialValue } from "./form-fields.tsx";
 import { Values, choicesOf, onOpenForm, type Form, type FormField, type Value, type Work } from "./form.ts";
-import { Dialog, Meter, Wrong, useWork } from "./parts.tsx";
+import { Dialog, Meter, ErrorMessage, useWork } from "./parts.tsx";
 
 type Entered = Readonly<Record<string, Value | undefined>>;
 
@@ -82,7 +82,7 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
         {fields.map((f) => <FormInput key={f.name} field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />)}
         <div class="outcome">
           {busy && step !== null && <div class="field" role="status">{step.text}{step.share !== undefined && <Meter share={0} soon={step.share} />}</div>}
-          <Wrong of={wrong} />
+          <ErrorMessage of={wrong} />
           <div class="row wrap">
             <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.action}</button>
             <button type="button" class="btn" disabled={busy} autofocus={startsAtCancel(form, fields)} onClick={close}>{words.form.cancel}</button>

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { words } from "../words.ts";
 import type { Choice, Choices, FormField, Value, Values } from "./form.ts";
-import { Wrong } from "./parts.tsx";
+import { ErrorMessage } from "./parts.tsx";
 
 interface Props<F = FormField> {
   readonly field: F;
@@ -50,7 +50,7 @@ function Select({ field, values, set }: Props<FormField & Choices>): VNode {
       </select>
       <Help of={field} />
       {choices?.length === 0 && failure === null && <span class="help">{field.none ?? words.form.noChoices}</span>}
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
     </div>
   );
 }
@@ -70,7 +70,7 @@ function Several({ field, values, set }: Props<FormField & Choices>): VNode {
       ))}</div>
       <Help of={field} />
       {choices?.length === 0 && failure === null && <span class="help">{field.none ?? words.form.noChoices}</span>}
-      <Wrong of={failure} />
+      <ErrorMessage of={failure} />
     </fieldset>
   );
 }

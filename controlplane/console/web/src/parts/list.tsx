@@ -4,12 +4,12 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
 import { natural, words } from "../words.ts";
 import { confirm, openForm, type Form } from "./form.ts";
-import { Copy, Part, Wrong, useWork } from "./parts.tsx";
+import { Copy, Part, ErrorMessage, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 import { Rows } from "./rows.tsx";
 import { Heading, csv, hasWords, textOf, useChoice, useColumns } from "./sheet.tsx";
 
-export interface Deed {
+export interface Action {
   readonly name: string;
   readonly run: () => Promise<unknown>;
   /** What goes with it: asked before it is done. */
@@ -19,12 +19,12 @@ export interface Deed {
 }
 
 /** A row's button that opens a form. The form is made when the button is clicked. */
-export const formDeed = (name: string, form: () => Form | Promise<Form>): Deed => ({ name: `${name}…`, singleRow: true, run: async () => openForm(await form()) });
+export const formAction = (name: string, form: () => Form | Promise<Form>): Action => ({ name: `${name}…`, singleRow: true, run: async () => openForm(await form()) });
 
-export interface Thing {
+export interface Row {
   readonly id: string;
   readonly cells: readonly ComponentChildren[];
-  readonly deeds: readonly Deed[];
+  readonly actions: readonly Action[];
 }
 
 interface Props {
@@ -32,7 +32,7 @@ interface Props {
   readonly none: string;
   /** Each column's name, and from which width on it is left out. */
   readonly columns: readonly (readonly [name: string, kind?: string])[];
-  readonly load: (region: string) => Promise<readonly Thing[]>;
+  readonly load: (region: string) => Promise<readonly Row[]>;
   readonly more?: ComponentChildren;
   /** Forms that create such things. Each has a button beside the title. */
   readonly create?: readonly Form[];
@@ -48,9 +48,9 @@ export const filterOf = (title: string): string => title.toLowerCase().replace(/
 /** A list of more things than `few` has tools, and of one longer than `long` only what is seen is drawn. */
 const few = 5, long = 200;
 
-/** One deed for all of some things. It goes on after a refusal, and then says how many were refused. */
-function together(name: string, things: readonly Thing[]): Deed {
-  const all = things.flatMap((t) => t.deeds.filter((d) => d.name === name));
+/** One action for all of some things. It goes on after a refusal, and then says how many were refused. */
+function together(name: string, things: readonly Row[]): Action {
+  const all = things.flatMap((t) => t.actions.filter((d) => d.name === name));
   const sure = all.flatMap((d) => d.sure ?? []);
   const run = async (): Promise<void> => {
     const refused: unknown[] = [];
@@ -68,7 +68,7 @@ function withRegion(columns: Props["columns"], load: Props["load"]): readonly [P
 
 export function List({ title, none, columns: own, load: loadOwn, more, create = [], global = false, polled = false }: Props): VNode {
   const c = useCloud();
-  const [things, setThings] = useState<readonly Thing[] | null>(null);
+  const [things, setThings] = useState<readonly Row[] | null>(null);
   const [changes, count] = useState(0);
   const [, unread, look] = useWork();
   const [busy, wrong, run] = useWork(); // a look at what is new does not take away what went wrong
@@ -88,20 +88,20 @@ export function List({ title, none, columns: own, load: loadOwn, more, create = 
     return by < 0 ? rows : rows.sort((a, b) => natural(a.texts[by] ?? "", b.texts[by] ?? "") * (sort.startsWith("-") ? -1 : 1));
   }, [things, find, sort]);
   const selected = shown.filter((t) => chosen.has(t.id)); // never what one does not see
-  const common = (selected[0]?.deeds ?? []).filter((d) => d.singleRow !== true && selected.every((t) => t.deeds.some((x) => x.name === d.name)));
-  const act = (d: Deed): void => {
+  const common = (selected[0]?.actions ?? []).filter((d) => d.singleRow !== true && selected.every((t) => t.actions.some((x) => x.name === d.name)));
+  const act = (d: Action): void => {
     if (d.sure === undefined) run(async () => void await d.run().finally(() => count((n) => n + 1)));
     else confirm({ action: d.name, text: d.sure, run: d.run });
   };
-  const button = (d: Deed, kind: string): VNode => <button key={d.name} class={kind} disabled={busy} onClick={() => act(d)}>{d.name}</button>;
-  const tools = (things?.length ?? 0) > few || find !== "", selects = tools && shown.some((t) => t.deeds.some((d) => d.singleRow !== true));
+  const button = (d: Action, kind: string): VNode => <button key={d.name} class={kind} disabled={busy} onClick={() => act(d)}>{d.name}</button>;
+  const tools = (things?.length ?? 0) > few || find !== "", selects = tools && shown.some((t) => t.actions.some((d) => d.singleRow !== true));
   const only = <T,>(cells: readonly T[]): T[] => cells.filter((_, n) => wanted(columns[n]?.[0] ?? ""));
   const head = <>{selects && <td class="p2 choice"><span class="said">{words.sheet.selected}</span></td>}{only(columns.map(([t, kind]) => <Heading name={`${name}-sort`} column={t} title={t} kind={kind ?? ""} />))}<td /></>;
   const line = (t: (typeof shown)[number], n: number): VNode => (
     <tr key={t.id} aria-rowindex={n}>
       {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(t.texts[0] ?? t.id)} checked={chosen.has(t.id)} onChange={() => toggle(t.id)} /></td>}
       {only(t.cells.map((cell, k) => <td class={columns[k]?.[1] ?? ""}>{cell}</td>))}
-      <td class="num deeds">{t.deeds.map((d) => button(d, "btn plain small"))}</td>
+      <td class="num actions">{t.actions.map((d) => button(d, "btn plain small"))}</td>
     </tr>
   );
   const creators = create.map((f) => <button key={f.action} class="btn small" onClick={() => openForm(f)}>{f.action}…</button>);
@@ -120,7 +120,7 @@ export function List({ title, none, columns: own, load: loadOwn, more, create = 
           <span class="push row"><button class="btn plain small" onClick={() => choose(shown.map((t) => t.id))}>{w.all(shown.length)}</button><button class="btn plain small" onClick={() => choose([])}>{w.clear}</button></span>
         </div>
       )}
-      <Wrong of={wrong ?? unread} />
+      <ErrorMessage of={wrong ?? unread} />
       {things !== null && (things.length === 0 ? <p class="quiet">{none}</p> : shown.length > long ? <Rows rows={shown} head={head} line={line} /> : (
         <table class="table"><thead><tr aria-rowindex={1}>{head}</tr></thead><tbody>{shown.map((t, n) => line(t, n + 2))}</tbody></table>
       ))}

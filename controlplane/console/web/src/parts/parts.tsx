@@ -47,7 +47,7 @@ export function Copy({ text, children = words.copy }: { text: () => string; chil
 export const Command = ({ text }: { text: string }): VNode => <div class="cmd"><code>{text}</code><Copy text={() => text} /></div>;
 
 /** What went wrong, where it did, with EC2's code to be copied. */
-export function Wrong({ of }: { of: unknown }): VNode | null {
+export function ErrorMessage({ of }: { of: unknown }): VNode | null {
   if (of === null || of === undefined) return null;
   const text = messageOf(of);
   return (

@@ -71,7 +71,7 @@ func (w *World) View() *action.Call { return w.Call(w.DB.Stale().ReadOnly()) }
 // DefaultVPC returns the account's default VPC, which must exist.
 func (w *World) DefaultVPC() *model.VPC {
 	w.Helper()
-	for v := range resource.OwnedRows(store.VPCs)(w.View()) {
+	for v := range resource.OwnedRows(store.VPCsByAccount)(w.View()) {
 		if v.Default {
 			return v
 		}
@@ -83,7 +83,7 @@ func (w *World) DefaultVPC() *model.VPC {
 // Subnet returns a subnet of the default VPC in a zone.
 func (w *World) Subnet(zone string) *model.Subnet {
 	w.Helper()
-	for s := range store.Subnets.By(w.DB.Stale(), "vpc", w.DefaultVPC().ID) {
+	for s := range store.SubnetsByVPC.All(w.DB.Stale(), w.DefaultVPC().ID) {
 		if s.Zone == zone {
 			return s
 		}
@@ -94,7 +94,7 @@ func (w *World) Subnet(zone string) *model.Subnet {
 
 // DefaultGroup returns the default security group of the default VPC.
 func (w *World) DefaultGroup() *model.SecurityGroup {
-	return store.SecurityGroups.First(w.DB.Stale(), "name", store.Key(w.DefaultVPC().ID, "default"))
+	return store.SecurityGroupsByName.First(w.DB.Stale(), store.Key(w.DefaultVPC().ID, "default"))
 }
 
 // Look calls an action that must not write.

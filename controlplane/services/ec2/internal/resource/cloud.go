@@ -95,7 +95,7 @@ func (cl *Cloud) CheckQuota(c *action.Call, q quota.Quota, have, more int) error
 // CheckRegionQuota returns the quota's error if the region has no room for one more resource of a type. Counting the
 // account's resources in all regions is cheap, so it only counts those in the region if that count reaches the limit.
 func CheckRegionQuota[P OwnedRow](c *action.Call, cl *Cloud, q quota.Quota, of *Type[P]) error {
-	if err := cl.CheckQuota(c, q, of.Table.Count(c, "account", c.Account), 1); err == nil || len(cl.Regions) < 2 {
+	if err := cl.CheckQuota(c, q, of.byAccount.Count(c, c.Account), 1); err == nil || len(cl.Regions) < 2 {
 		return err
 	}
 	return cl.CheckQuota(c, q, of.Count(c), 1)

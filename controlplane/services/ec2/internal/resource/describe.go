@@ -159,17 +159,17 @@ type OwnedRow interface {
 // OwnedRows returns a function that lists the caller's rows of a table.
 //
 //go:noinline
-func OwnedRows[P OwnedRow](t *store.Table[P]) func(*action.Call) iter.Seq[P] {
-	return func(c *action.Call) iter.Seq[P] { return OwnedRowsFrom(t)(c, "") }
+func OwnedRows[P OwnedRow](byAccount *store.Index[P]) func(*action.Call) iter.Seq[P] {
+	return func(c *action.Call) iter.Seq[P] { return OwnedRowsFrom(byAccount)(c, "") }
 }
 
 // OwnedRowsFrom is like OwnedRows, but starts at an id. Use it for tables that can be large.
 //
 //go:noinline
-func OwnedRowsFrom[P OwnedRow](t *store.Table[P]) func(*action.Call, string) iter.Seq[P] {
+func OwnedRowsFrom[P OwnedRow](byAccount *store.Index[P]) func(*action.Call, string) iter.Seq[P] {
 	return func(c *action.Call, id string) iter.Seq[P] {
 		return func(yield func(P) bool) {
-			for row := range t.ByFrom(c, "account", c.Account, id) {
+			for row := range byAccount.From(c, c.Account, id) {
 				if row.OwnedBy(c.Account, c.Region) && !yield(row) {
 					return
 				}

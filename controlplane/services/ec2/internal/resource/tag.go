@@ -27,18 +27,18 @@ type Taggable struct {
 	Put          func(c *action.Call, id string, t model.Tags) error
 }
 
-// Taggable returns the functions that read and write the type's tags. It skips rows with the id of another type,
+// taggable returns the functions that read and write the type's tags. It skips rows with the id of another type,
 // because the three types of image tasks share a table.
 //
 //go:noinline
-func (r *Type[P]) Taggable() Taggable {
+func (r *Type[P]) taggable() Taggable {
 	return Taggable{
 		Kind:         r.Kind,
 		ResourceType: r.Name,
 		Table:        r.Table,
 		All: func(c *action.Call) iter.Seq2[string, model.Tags] {
 			return func(yield func(string, model.Tags) bool) {
-				for row := range OwnedRows(r.Table)(c) {
+				for row := range OwnedRows(r.byAccount)(c) {
 					if id := r.ID(row); strings.HasPrefix(id, r.Kind.Prefix) && !yield(id, *r.tagsOf(row)) {
 						return
 					}

@@ -1,0 +1,100 @@
+// Package schema names what each version of the stored state added.
+//
+// During an upgrade, servers of two releases share one log, so the leader writes only what the schema in force has. Code
+// that needs a newer table, field or meaning asks first, as in tx.Knows(schema.IPv6), and returns store.ErrUpgrading.
+package schema
+
+// Newest is the newest schema that this program knows. Raise it for a new table, a new field or a new meaning of a field,
+// unless the newest schema has not been released.
+const Newest = 15
+
+// A Feature is something that a schema added.
+type Feature struct{ since int }
+
+// Number returns the schema that added the feature. It is 0 for the zero Feature, which every schema has.
+func (f Feature) Number() int { return f.since }
+
+// The features, in the order of their schemas.
+var (
+	KeyStates          = Feature{2} // access keys that are inactive, deleted or expiring, and their last use
+	ScopedClientTokens = Feature{2} // client tokens that are stored under their action and scope
+	MemberKeys         = Feature{2} // the keys that each server and host may present, and replacing the CA
+	FixedJoinTokens    = Feature{2} // join tokens that set a host's zone, storage or size
+	SealedSecrets      = Feature{2} // secrets that are encrypted in the state
+	HostJournal        = Feature{2} // the form in which hosts store their assignments
+	Strays             = Feature{2} // guests that run on a host although the state does not expect them
+	Encryption         = Feature{2} // KMS keys and encrypted volumes
+	BootRetries        = Feature{2} // restarting crashed guests, and trying other hosts
+	Volumes            = Feature{2} // volumes besides the root volume, and changing volumes
+	AccountSettings    = Feature{2} // an account's alias, password policy and EC2 defaults
+	ImageOptions       = Feature{2} // images with Secure Boot, a TPM or a source
+
+	ConsoleSessions  = Feature{3} // the list of console sessions
+	SealedTargets    = Feature{3} // encrypted targets of event rules
+	LazyVolumes      = Feature{3} // volumes that are used before their snapshot is loaded
+	ImageTasks       = Feature{3} // importing and exporting images, and UefiData
+	RootReplacement  = Feature{3} // replacing a root volume
+	CIDRReservations = Feature{3} // subnet CIDR reservations
+	InstanceConnect  = Feature{3} // EC2 Instance Connect and its endpoints
+
+	HostFeatures    = Feature{4} // the features that each host reports
+	Alarms          = Feature{4} // alarms and their history
+	Hibernation     = Feature{4} // hibernation and instance store
+	AllowedImages   = Feature{4} // the setting Allowed AMIs
+	LoadBalancers   = Feature{4} // load balancers and target groups
+	RetainedVolumes = Feature{4} // volumes in the Recycle Bin
+
+	ScalingPolicies = Feature{5} // Auto Scaling beyond groups of a fixed size
+	Spot            = Feature{5} // Spot instances and fleets
+	LogFilters      = Feature{5} // metric filters, subscriptions and trails in log groups
+	BalancerNodes   = Feature{5} // the nodes of load balancers, listener attributes and mutual TLS
+	Topics          = Feature{5} // SNS topics
+
+	GuestHardware = Feature{6} // the hardware that a boot keeps, and CPU options
+
+	Backups = Feature{7} // backup plans and backups
+
+	ZoneIDs = Feature{8} // zone IDs in stored launch requests
+
+	ScalingOptions     = Feature{9} // instance requirements, bake times and further settings of Auto Scaling groups
+	LaunchOptions      = Feature{9} // further members of launch templates, Spot requests and fleets
+	DashboardTags      = Feature{9} // tags on dashboards
+	ImportOptions      = Feature{9} // uploads, checksums and aliases of imported images
+	CustomTypes        = Feature{9} // instance types of any size
+	VPCEndpoints       = Feature{9} // VPC endpoints and AWS's prefix lists
+	ConnectionTracking = Feature{9} // connection tracking settings of network interfaces
+	IPv6Rules          = Feature{9} // IPv6 ranges in rules, routes and prefix lists
+	RuleTransforms     = Feature{9} // transforms and regular expressions in listener rules
+	ServicePolicies    = Feature{9} // the managed policies of service-linked roles
+	LogGroupOptions    = Feature{9} // encryption, classes and deletion protection of log groups
+	ParameterKeys      = Feature{9} // SecureString parameters under KMS keys, and changing a parameter's type
+
+	LANs           = Feature{10} // the owner's networks that guests can join
+	CPUModels      = Feature{10} // the processors of hosts, and a CPU model for each zone
+	DedicatedCores = Feature{10} // the topology of hosts, and pinned vCPUs
+	Devices        = Feature{10} // host devices that guests can have
+	Peripherals    = Feature{10} // ISO images, CD drives and compatible hardware
+	Windows        = Feature{10} // the platform Windows
+	Rebalancing    = Feature{10} // moving guests to even out the load
+
+	IPv6             = Feature{11} // IPv6 addresses
+	EdgeRouting      = Feature{11} // what hosts announce to the owner's routers
+	DNS              = Feature{11} // hosted zones, the cloud's domain and requested certificates
+	EncryptedTunnels = Feature{11} // encryption of the tunnels between hosts
+	ClientVPN        = Feature{11} // Client VPN endpoints
+	PrivateLink      = Feature{11} // VPC endpoint services
+	ClientAddresses  = Feature{11} // targets that see their clients' addresses
+	ManagedNodes     = Feature{11} // Run Command and Session Manager
+
+	Usage          = Feature{12} // the usage ledger, prices and budgets
+	RunLimits      = Feature{12} // stopping and terminating instances by their tags
+	AccountRemoval = Feature{12} // suspending, resetting and deleting accounts
+	Classes        = Feature{12} // classes and the course
+
+	Copies = Feature{13} // which machine has which copy of data
+	Jobs   = Feature{13} // durable jobs
+
+	Inheritance = Feature{14} // what a replaced root volume passes on
+
+	AdoptedQuotas = Feature{15} // quotas that existing accounts adopt with room for what they use
+)
