@@ -1,10 +1,10 @@
 #!/bin/bash
-# Packs a built mica into a Debian package and beside it the bare binary.
+# Packs a built mica into a Debian package, and puts the bare binary and its licences beside the package.
 #
 #   deploy/build-deb.sh BINARY OUTDIR VERSION [NATIVE]          VERSION as deploy/version.sh prints it
 #
 # The package has the binary's architecture, amd64 or arm64. If this machine cannot run the binary, NATIVE is a mica that it
-# can run, which writes the shell completions.
+# can run, which writes the shell completions. The licences come from Go's module cache, so run this where BINARY was built.
 #
 # MICA_DEB_COMPRESSION is the compressor that dpkg-deb uses. The default is xz; tests use none, which is much faster.
 set -euo pipefail
@@ -33,13 +33,16 @@ export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$here" log -1 --format=%
 umask 022
 install -D -m 755 "$binary" "$tree/usr/bin/mica"
 install -D -m 644 "$here/systemd/mica.service" "$tree/lib/systemd/system/mica.service"
+install -D -m 644 "$here/systemd/mica-guardian.service" "$tree/lib/systemd/system/mica-guardian.service"
 install -D -m 644 "$here/debian/modules.conf" "$tree/usr/lib/modules-load.d/mica.conf"
 install -D -m 644 "$here/debian/sysctl.conf" "$tree/usr/lib/sysctl.d/60-mica.conf"
 apparmor=/etc/apparmor.d/abstractions/libvirt-qemu.d/mica
 install -D -m 644 "$here/debian/apparmor" "$tree$apparmor"
 install -D -m 644 "$here/debian/mica.yaml" "$tree/etc/mica/mica.yaml"
 install -D -m 644 "$here/../LICENSE" "$tree/usr/share/doc/mica/copyright"
-if [ -e "$here/../NOTICE" ]; then install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"; fi
+install -D -m 644 "$here/../NOTICE" "$tree/usr/share/doc/mica/NOTICE"
+licenses=$tree/usr/share/doc/mica/licenses.txt
+"$here/collect-licenses.sh" "$binary" > "$licenses"
 install -D -m 644 "$here/grafana.json" "$tree/usr/share/mica/grafana.json"
 install -D -m 644 "$here/../README.md" "$tree/usr/share/doc/mica/README.md"
 for shell in bash zsh fish; do
@@ -80,4 +83,5 @@ fi
 find "$tree" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 dpkg-deb --root-owner-group -Z"${MICA_DEB_COMPRESSION:-xz}" --build "$tree" "$out/mica_${version}_$arch.deb" >&2
 install -m 755 "$binary" "$out/mica-linux-$arch"
+install -m 644 "$licenses" "$out/mica-linux-$arch.licenses.txt"
 (cd "$out" && sha256sum "mica_${version}_"*.deb mica-linux-* > SHA256SUMS)

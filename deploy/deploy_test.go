@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -122,10 +123,18 @@ func TestPackagesOfAnARM64Machine(t *testing.T) {
 func TestPackageForARM64(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg-deb")
 	dir := t.TempDir()
-	binary := filepath.Join(dir, "mica")
-	if err := os.WriteFile(binary, []byte("\x7fELF\x02\x01\x01"+strings.Repeat("\x00", 9)+"\x02\x00\xb7\x00"), 0o755); err != nil {
+	binary := standIn(t, licensed)
+
+	// Changing e_machine in the ELF header is much cheaper than compiling Go's runtime for arm64.
+	elf, err := os.ReadFile(binary)
+	if err != nil {
 		t.Fatal(err)
 	}
+	copy(elf[18:], "\xb7\x00")
+	if err := os.WriteFile(binary, elf, 0o755); err != nil {
+		t.Fatal(err)
+	}
+
 	run(t, "./build-deb.sh", binary, dir, "1.0", "/bin/true")
 	fields := run(t, "dpkg-deb", "-f", filepath.Join(dir, "mica_1.0_arm64.deb"), "Architecture", "Depends", "Recommends")
 	if !strings.Contains(fields, "Architecture: arm64\nDepends: qemu-system-arm, qemu-efi-aarch64,") ||
@@ -138,10 +147,8 @@ func TestPackageForARM64(t *testing.T) {
 func TestPackage(t *testing.T) {
 	testkit.NeedProgram(t, "dpkg-deb")
 	dir := t.TempDir()
-	binary := filepath.Join(dir, "mica")
-	if err := os.WriteFile(binary, []byte("#!/bin/sh\necho completion for $2\n"), 0o755); err != nil {
-		t.Fatal(err)
-	}
+	binary := standIn(t, licensed)
+	t.Setenv("MICA_DEB_COMPRESSION", "none")
 	for version, want := range map[string]string{"v1.2-3-gabc": "1.2+3+gabc", "0.0.20261218.7-gabc-dirty": "0.0.20261218.7+gabc+dirty", "0123abc": "0.0+0123abc"} {
 		out := filepath.Join(dir, want)
 		run(t, "./build-deb.sh", binary, out, version)
@@ -162,6 +169,11 @@ func TestPackage(t *testing.T) {
 			t.Errorf("the same source gives another package, %v", err)
 		}
 		checkContents(t, debs[0])
+
+		sums := run(t, "sh", "-c", `cd "$0" && sha256sum --check SHA256SUMS`, out)
+		if !strings.Contains(sums, "mica-linux-"+runtime.GOARCH+".licenses.txt: OK") {
+			t.Errorf("the licences are not beside the binary:\n%s", sums)
+		}
 	}
 }
 
@@ -255,6 +267,8 @@ func checkContents(t *testing.T, deb string) {
 	for path, content := range map[string]string{
 		"usr/bin/mica":                               "completion for",
 		"lib/systemd/system/mica.service":            "Type=notify",
+		"lib/systemd/system/mica-guardian.service":   "mica guardian",
+		"usr/share/doc/mica/licenses.txt":            licensed["LICENSE.md"],
 		"etc/mica/mica.yaml":                         "data-dir: /var/lib/mica",
 		"usr/share/doc/mica/copyright":               "Apache License",
 		"usr/lib/modules-load.d/mica.conf":           "br_netfilter",
@@ -268,7 +282,7 @@ func checkContents(t *testing.T, deb string) {
 	} {
 		b, err := os.ReadFile(filepath.Join(tree, path))
 		if err != nil || !strings.Contains(string(b), content) {
-			t.Errorf("%s: %v, %q", path, err, b)
+			t.Errorf("%s: %v, %.200q", path, err, b)
 		}
 	}
 	for line := range strings.Lines(run(t, "dpkg-deb", "-c", deb)) {
@@ -277,23 +291,34 @@ func checkContents(t *testing.T, deb string) {
 		}
 	}
 	if _, err := exec.LookPath("lintian"); err == nil {
-		run(t, "lintian", "--fail-on", "error", "--suppress-tags", "no-changelog,extended-description-is-probably-too-short", deb)
+		const expected = "no-changelog,extended-description-is-probably-too-short,statically-linked-binary"
+		run(t, "lintian", "--fail-on", "error", "--suppress-tags", expected, deb)
 	}
 }
 
 // TestUnits has systemd read the units; it only warns of what it does not know.
 func TestUnits(t *testing.T) {
 	testkit.NeedProgram(t, "systemd-analyze")
-	b, err := os.ReadFile("systemd/mica.service")
-	if err != nil {
-		t.Fatal(err)
+	sources, err := filepath.Glob("systemd/*.service")
+	if err != nil || len(sources) < 2 {
+		t.Fatalf("found only %v, %v", sources, err)
 	}
-	unit := filepath.Join(t.TempDir(), "mica.service") // the binary need not be installed here
-	if err := os.WriteFile(unit, bytes.ReplaceAll(b, []byte("/usr/bin/mica"), []byte("/bin/true")), 0o644); err != nil {
-		t.Fatal(err)
+
+	dir, args := t.TempDir(), []string{"verify"}
+	for _, source := range sources {
+		b, err := os.ReadFile(source)
+		if err != nil {
+			t.Fatal(err)
+		}
+		unit := filepath.Join(dir, filepath.Base(source)) // the binary need not be installed here
+		if err := os.WriteFile(unit, bytes.ReplaceAll(b, []byte("/usr/bin/mica"), []byte("/bin/true")), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		args = append(args, unit)
 	}
-	for line := range strings.Lines(run(t, "systemd-analyze", "verify", unit)) {
-		if strings.Contains(line, "mica.service") {
+
+	for line := range strings.Lines(run(t, "systemd-analyze", args...)) {
+		if strings.Contains(line, "mica") {
 			t.Error(line)
 		}
 	}
