@@ -6,13 +6,13 @@ import (
 	"math"
 	"net/http"
 	"net/url"
-	"strconv"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 func budgetCommand() *cobra.Command {
@@ -74,7 +74,7 @@ func budgetSetCommand() *cobra.Command {
 			"already has a budget, the settings that you omit stay as they are.",
 		Example: "  mica budget set research 200\n  mica budget set research 900 --period term --from 2027-01 --to 2027-06",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			amount, err := strconv.ParseFloat(args[1], 64)
+			amount, err := units.ParseAmount(args[1])
 			if err != nil || math.IsNaN(amount) || math.IsInf(amount, 0) {
 				return fmt.Errorf("invalid amount %q: expected a number without a currency or commas, such as 12.50", args[1])
 			}

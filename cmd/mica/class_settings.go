@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 func classCreateCommand() *cobra.Command {
@@ -73,7 +74,7 @@ func classSettingsOf(cmd *cobra.Command) (adminapi.ClassSettings, error) {
 		in.Ends = new(end.Local().Format(time.RFC3339))
 	}
 	if text := given("budget"); text != nil {
-		amount, err := strconv.ParseFloat(*text, 64)
+		amount, err := units.ParseAmount(*text)
 		if *text != "none" && (err != nil || !(amount > 0) || math.IsInf(amount, 0)) {
 			return in, fmt.Errorf("invalid budget %q: expected a positive number such as 20 or 7.50, or none", *text)
 		}

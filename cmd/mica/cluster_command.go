@@ -13,7 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/daemon"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 func tokenCommand() *cobra.Command {
@@ -46,7 +46,7 @@ func tokenCreateCommand() *cobra.Command {
 			"  mica token create --role agent --zone b --ttl 24h",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if memory != "" {
-				mib, err := daemon.ParseSize(memory)
+				mib, err := units.ParseMiB(memory)
 				if err != nil {
 					return fmt.Errorf("--memory: %w", err)
 				}

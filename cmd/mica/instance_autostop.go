@@ -13,6 +13,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // autoStopFlags are the flags that mica launch and mica auto-stop share.
@@ -47,7 +48,7 @@ func (f *autoStopFlags) tags(now time.Time) (model.Tags, error) {
 		if d, err := runlimit.ParseDuration(x.text); err != nil {
 			return nil, fmt.Errorf("invalid %s %q: %w", x.flag, x.text, err)
 		} else if x.text != "" {
-			tags[x.tag] = runlimit.FormatDuration(d)
+			tags[x.tag] = units.FormatDuration(d)
 		}
 	}
 	if f.onExpiry != "" {

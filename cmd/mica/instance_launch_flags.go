@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // launchFlags are the flags of mica launch, as the user typed them.
@@ -84,16 +84,10 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 	return s, nil
 }
 
-var sizePattern = regexp.MustCompile(`^(\d{1,7}(?:\.\d+)?)\s*([MGT])(?:I?B|I)?$`)
-
-// parseMiB reads a size such as 512M, 6G, 1.5GiB or "6 GB". All units are powers of 1024.
+// parseMiB reads a size such as 512M or 6G.
 func parseMiB(text string) (int, error) {
-	if m := sizePattern.FindStringSubmatch(strings.ToUpper(strings.TrimSpace(text))); m != nil {
-		if n, _ := strconv.ParseFloat(m[1], 64); n > 0 { // the pattern allows only numbers
-			return int(math.Ceil(n * map[string]float64{"M": 1, "G": 1 << 10, "T": 1 << 20}[m[2]])), nil
-		}
-	}
-	return 0, fmt.Errorf("%q is not a positive size with a unit, such as 512M or 6G", text)
+	mib, err := units.ParseMiB(text)
+	return int(mib), err
 }
 
 // parseDiskGiB rounds a size up to whole GiB. As in EC2, a number without a unit means GiB.

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -13,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 func offeringCommand() *cobra.Command {
@@ -52,11 +51,10 @@ func offeringAddCommand() *cobra.Command {
 		if in.TermHours, err = parseOfferingTerm(*term); err != nil {
 			return err
 		}
-		var ok bool
-		if in.Discount, ok = parseDecimal(strings.TrimSuffix(*discount, "%")); !ok {
+		if in.Discount, err = units.ParseAmount(strings.TrimSuffix(*discount, "%")); err != nil {
 			return fmt.Errorf("--discount needs a percentage, such as 30, not %q", *discount)
 		}
-		if in.Upfront, ok = parseDecimal(strings.TrimSuffix(*upfront, "%")); !ok {
+		if in.Upfront, err = units.ParseAmount(strings.TrimSuffix(*upfront, "%")); err != nil {
 			return fmt.Errorf("--upfront needs a percentage, such as 50, not %q", *upfront)
 		}
 		admin, err := newAdminClient(cmd)
@@ -76,16 +74,13 @@ func offeringAddCommand() *cobra.Command {
 	return withJSON(c)
 }
 
-var offeringTerm = regexp.MustCompile(`^(\d{1,5}) ?(h|hours?|d|days?|w|weeks?|y|years?)$`)
-
 // parseOfferingTerm returns hours.
 func parseOfferingTerm(text string) (int32, error) {
-	match := offeringTerm.FindStringSubmatch(strings.ToLower(strings.TrimSpace(text)))
-	if match == nil {
+	term, err := units.ParseDuration(text)
+	if err != nil || term < 0 || term%time.Hour != 0 {
 		return 0, fmt.Errorf("invalid --term %q: expected hours, days, weeks or years, such as 12h, 90d, 15w or 1y", text)
 	}
-	n, err := strconv.Atoi(match[1])
-	return int32(n) * map[byte]int32{'h': 1, 'd': 24, 'w': 7 * 24, 'y': 365 * 24}[match[2][0]], err
+	return int32(term / time.Hour), nil
 }
 
 // offeringTable completes a command that prints the list at a path.

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"math"
 	"net/http"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 func priceCommand() *cobra.Command {
@@ -54,23 +54,13 @@ func parsePrices(args []string) (map[string]*float64, error) {
 		if prices[name] = nil; text == "default" {
 			continue
 		}
-		price, ok := parseDecimal(text)
-		if !ok {
+		price, err := units.ParseAmount(text)
+		if err != nil {
 			return nil, fmt.Errorf("invalid price %q: expected NAME=NUMBER without a currency or thousands separator, such as vcpu=0.02", arg)
 		}
 		prices[name] = &price
 	}
 	return prices, nil
-}
-
-// parseDecimal also accepts a decimal comma, unless it could separate thousands.
-func parseDecimal(text string) (float64, bool) {
-	text = strings.TrimSpace(text)
-	if whole, fraction, found := strings.Cut(text, ","); found && (whole == "0" || len(fraction) != 3) {
-		text = whole + "." + fraction
-	}
-	x, err := strconv.ParseFloat(text, 64)
-	return x, err == nil && !math.IsNaN(x) && !math.IsInf(x, 0)
 }
 
 // requestPrices prints the prices that a request returns.

@@ -8,6 +8,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // RunLimits are the operator's limits on an account's instances, as durations such as "8h". An empty string is no limit.
@@ -19,7 +20,7 @@ type RunLimits struct {
 
 func runLimitsOf(r store.Reader, account string) RunLimits {
 	l := runlimit.OfAccount(r, account)
-	return RunLimits{MaxRunTime: new(runlimit.FormatDuration(l.MaxRunTime)), IdleStop: new(runlimit.FormatDuration(l.IdleStop))}
+	return RunLimits{MaxRunTime: new(units.FormatDuration(l.MaxRunTime)), IdleStop: new(units.FormatDuration(l.IdleStop))}
 }
 
 // apply changes an account's limits.

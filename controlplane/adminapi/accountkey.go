@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // NewKey is an account's new root key, whose secret is shown here and never again, and what became of
@@ -29,7 +30,7 @@ const maxOverlap = 30 * 24 * time.Hour
 
 // replaceKey gives an account a new root key and ends all that it had.
 func (a *API) replaceKey(r *http.Request) (any, error) {
-	keep, err := time.ParseDuration(cmp.Or(r.URL.Query().Get("keep"), "0"))
+	keep, err := units.ParseDuration(cmp.Or(r.URL.Query().Get("keep"), "0"))
 	if err != nil || keep < 0 || keep > maxOverlap {
 		return nil, apierr.New("InvalidParameterValue", "the old key can stay valid for 0 to %v, not %q", maxOverlap, r.URL.Query().Get("keep"))
 	}

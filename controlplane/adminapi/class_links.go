@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/classes"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // LinkOptions describe new sign-in links.
@@ -52,7 +53,7 @@ func (o LinkOptions) life() (time.Duration, error) {
 	life, err := runlimit.ParseDuration(o.ValidFor)
 	if err != nil || life <= 0 || life > classes.MaxLinkLife {
 		return 0, apierr.New("InvalidParameterValue", "a link cannot be valid for %q: expected a duration such as 12h or 7d, up to %s",
-			apierr.Clip(o.ValidFor), runlimit.FormatDuration(classes.MaxLinkLife))
+			apierr.Clip(o.ValidFor), units.FormatDuration(classes.MaxLinkLife))
 	}
 	return life, nil
 }

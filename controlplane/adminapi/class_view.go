@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -17,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/tenancy/billing/ledger"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/price"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // ClassView is a class with the settings that apply to each student.
@@ -69,7 +69,7 @@ func classView(r store.Reader, c *model.Class) ClassView {
 	view := ClassView{
 		Name: c.Name, State: "active", Created: c.Created, Ends: c.Ends, Quotas: maps.Collect(maps.All(c.Quotas)),
 		Budget: c.Budget, BudgetPeriod: BudgetTerm, Currency: price.Current(r).Currency,
-		MaxRunTime: runlimit.FormatDuration(c.MaxRunTime), IdleStop: runlimit.FormatDuration(c.IdleStop),
+		MaxRunTime: units.FormatDuration(c.MaxRunTime), IdleStop: units.FormatDuration(c.IdleStop),
 	}
 	for range store.ClassMembersByClass.All(r, c.Name) {
 		view.Size++

@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	repo "github.com/micacloud/mica/imagestore/repository"
@@ -106,7 +107,7 @@ func openSaved(_ string, b []byte) (*Saved, error) {
 func (c *cloud) start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
-	go func() { defer close(done); c.Run(ctx) }()
+	go func() { defer close(done); reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) }()
 	c.stop = func() { cancel(); <-done }
 	synctest.Wait()
 }

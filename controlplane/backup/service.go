@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/longlock"
@@ -63,59 +64,49 @@ type Service struct {
 	turn    int                 // spreads checks over the hosts
 }
 
-// Run does everything that time brings, until ctx ends. It runs on the leader.
-func (s *Service) Run(ctx context.Context) {
-	s.mu.Lock()
-	s.told = nil // another leader may have told the hosts something else
-	s.mu.Unlock()
-	var all sync.WaitGroup
-	for _, l := range []loop{
-		{"upgrade", s.upgrade, 30 * time.Second},
-		{"hosts", s.tellHosts, 30 * time.Second},
-		{"backup", (&runner{Service: s}).step, 30 * time.Second},
-		{"state", (&saver{Service: s}).step, 30 * time.Second},
-		{"verification", s.verifyDue, time.Hour},
-		{"copy", s.copyDue, time.Hour},
-		{"restore", (&restorer{Service: s}).step, 5 * time.Second},
-		{"restore images", s.fetchImages, 5 * time.Second},
-		{"restore buckets", s.restoreBuckets, 5 * time.Second},
-		{"ownership", (&takeover{Service: s}).step, time.Minute},
-		{"problems", (&announcer{Service: s}).step, 30 * time.Second},
-	} {
-		all.Go(func() { s.repeat(ctx, l) })
+// Loops returns the leader's loops of backups. Each takes a step every second, and less often while it fails.
+func (s *Service) Loops() []reconcile.Loop {
+	every := func(name string, longest time.Duration, step stepFunc) reconcile.Loop {
+		return reconcile.Every("backup "+name, time.Second, longest, step)
 	}
-	all.Wait()
+
+	// These loops remember something between their steps, which a new term must not rely on.
+	perTerm := func(name string, longest time.Duration, begin func() stepFunc) reconcile.Loop {
+		var step stepFunc
+		l := every(name, longest, func(ctx context.Context) error { return step(ctx) })
+		l.Begin = func() { step = begin() }
+		return l
+	}
+
+	return []reconcile.Loop{
+		every("upgrade", 30*time.Second, s.upgrade),
+		every("verification", time.Hour, s.verifyDue),
+		every("copy", time.Hour, s.copyDue),
+		every("restore images", 5*time.Second, s.fetchImages),
+		every("restore buckets", 5*time.Second, s.restoreBuckets),
+		perTerm("run", 30*time.Second, func() stepFunc { return (&runner{Service: s}).step }),
+		perTerm("state", 30*time.Second, func() stepFunc { return (&saver{Service: s}).step }),
+		perTerm("restore", 5*time.Second, func() stepFunc { return (&restorer{Service: s}).step }),
+		perTerm("ownership", time.Minute, func() stepFunc { return (&takeover{Service: s}).step }),
+		perTerm("problems", 30*time.Second, func() stepFunc { return (&announcer{Service: s}).step }),
+		s.hostsLoop(),
+	}
 }
 
-// loop is a step that may block for long, and so has a goroutine.
-type loop struct {
-	name    string
-	step    func(context.Context) error
-	longest time.Duration // pause while it keeps failing
-}
+type stepFunc = func(context.Context) error
 
-// repeat runs a step every second, and less often while it fails. The same error is logged once.
-func (s *Service) repeat(ctx context.Context, l loop) {
-	const shortest = time.Second
-	pause, last := shortest, ""
-	for {
-		switch err := l.step(ctx); {
-		case ctx.Err() != nil:
-			return
-		case err == nil:
-			pause, last = shortest, ""
-		default:
-			if pause = min(2*pause, l.longest); err.Error() != last {
-				s.Log.Warn("backups: a step failed; will retry", "step", l.name, "err", err)
-			}
-			last = err.Error()
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause):
-		}
+// hostsLoop sends the repository to the hosts. It forgets what it sent at the end of a term, because another leader may
+// send something else.
+func (s *Service) hostsLoop() reconcile.Loop {
+	forget := func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.told = nil
 	}
+
+	l := reconcile.Every("backup hosts", time.Second, 30*time.Second, s.tellHosts)
+	l.Begin, l.End = forget, forget
+	return l
 }
 
 // Plan returns the plan, or nil if backups were never turned on.

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
@@ -338,7 +339,7 @@ func (c *Cluster) adopted(w http.ResponseWriter, r *http.Request) {
 func (c *Cluster) registerAuthority(handle func(pattern string, h http.HandlerFunc)) {
 	handle("GET /v1/authority", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, c.Succession()) })
 	handle("POST /v1/authority", func(w http.ResponseWriter, r *http.Request) {
-		keep, err := time.ParseDuration(r.URL.Query().Get("keep"))
+		keep, err := units.ParseDuration(r.URL.Query().Get("keep"))
 		if err != nil || keep < 0 {
 			refuse(w, apierr.New("InvalidParameterValue", "invalid keep %q: expected how long to trust the old CA, such as 24h", r.URL.Query().Get("keep")))
 			return

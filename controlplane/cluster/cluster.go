@@ -155,7 +155,6 @@ func (c *Cluster) Run(ctx context.Context) {
 	wg.Go(func() { c.announce(ctx) })
 	wg.Go(func() { c.succeed(ctx) })
 	wg.Go(func() { c.cfg.Member.KeepFresh(ctx, c.cfg.Log, c.renewSelf) })
-	wg.Go(func() { WhileLeading(ctx, c.node.Load(), c.reconcile) })
 	wg.Wait()
 }
 

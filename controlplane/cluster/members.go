@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -57,44 +58,48 @@ type heard struct {
 	status PeerStatus
 }
 
-// reconcile maintains the cluster's membership while this server is the leader.
-func (c *Cluster) reconcile(ctx context.Context) {
-	c.health.mu.Lock()
-	c.health.peers = map[string]*heard{} // results from an earlier term are out of date
-	c.health.mu.Unlock()
-	tick := time.NewTicker(reconcileEvery)
-	defer tick.Stop()
-	for round := 0; ; round++ {
-		if err := c.reconcileOnce(ctx, round); err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrNotLeader) {
-			c.cfg.Log.Warn("cannot reconcile the cluster's servers", "err", err)
+// Loop returns the leader's loop that adds, promotes and removes servers.
+func (c *Cluster) Loop() reconcile.Loop {
+	var round int
+	l := reconcile.Every("membership", reconcileEvery, reconcileEvery, func(ctx context.Context) error {
+		if err := c.tendMembers(ctx, round); err != nil {
+			return err // the round is repeated
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
+		defer func() { round++ }()
+		return c.reconcileOnce(ctx, round)
+	})
+
+	l.Begin = func() {
+		c.health.mu.Lock()
+		defer c.health.mu.Unlock()
+		round, c.health.peers = 0, map[string]*heard{} // those of an earlier term are out of date
 	}
+	return l
+}
+
+// tendMembers writes this server's row and deletes old tokens, in the first round of a term and rarely after that.
+func (c *Cluster) tendMembers(ctx context.Context, round int) error {
+	if round%1000 != 0 {
+		return nil
+	}
+
+	alone := filepath.Join(c.cfg.DataDir, aloneFile)
+	_, marked := os.Stat(alone)
+	err := c.node.Load().Update(ctx, store.Meta{Action: "TendMembers", Actor: c.ID()}, func(tx *store.Tx) error {
+		if marked == nil {
+			if err := c.shutOutOthers(tx); err != nil {
+				return err
+			}
+		}
+		return errors.Join(c.writeSelf(tx), c.forgetOld(tx))
+	})
+	if err == nil && marked == nil {
+		err = os.Remove(alone)
+	}
+	return err
 }
 
 func (c *Cluster) reconcileOnce(ctx context.Context, round int) error {
-	if round%1000 == 0 {
-		alone := filepath.Join(c.cfg.DataDir, aloneFile)
-		_, marked := os.Stat(alone)
-		err := c.node.Load().Update(ctx, store.Meta{Action: "TendMembers", Actor: c.ID()}, func(tx *store.Tx) error {
-			if marked == nil {
-				if err := c.shutOutOthers(tx); err != nil {
-					return err
-				}
-			}
-			return errors.Join(c.writeSelf(tx), c.forgetOld(tx))
-		})
-		if err == nil && marked == nil {
-			err = os.Remove(alone)
-		}
-		if err != nil {
-			return err
-		}
-	}
 	if err := c.reconcileAuthority(ctx); err != nil {
 		return err
 	}

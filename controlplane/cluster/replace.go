@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/net/redirect"
@@ -113,10 +114,8 @@ func (b *Comeback) ask(ctx context.Context, next *pki.Member, in replacement) er
 			return failed
 		}
 		b.Log.Warn("no server has accepted this server yet; retrying", "err", failed)
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Second) {
 			return failed
-		case <-time.After(time.Second):
 		}
 	}
 }

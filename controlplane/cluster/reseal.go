@@ -2,33 +2,29 @@ package cluster
 
 import (
 	"context"
-	"errors"
-	"time"
+	"fmt"
 
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
-// Reseal runs while this server is the leader. It seals, with the current key, the secrets that earlier releases wrote
-// in plain text and those that were sealed with an old key. After that, an old key is needed only for old backups.
-func (s *Sealer) Reseal(ctx context.Context) {
-	tick := time.NewTicker(reconcileEvery)
-	defer tick.Stop()
-	for done := ""; ; {
-		if now := sealing(s.Node.Stale()); now != nil && now.ID != done {
-			err := s.reseal(ctx)
-			switch {
-			case err == nil:
-				done = now.ID
-			case ctx.Err() == nil && !errors.Is(err, store.ErrNotLeader):
-				s.Log.Error("cannot re-encrypt all secrets with the newest key", "err", err)
-			}
+// Loop returns the leader's loop that seals, with the current key, the secrets that earlier releases wrote in plain text
+// and those that were sealed with an old key. After that, an old key is needed only for old backups.
+func (s *Sealer) Loop() reconcile.Loop {
+	var done string // the ID of the key that all secrets are sealed with
+	l := reconcile.Every("reseal", reconcileEvery, reconcileEvery, func(ctx context.Context) error {
+		key := sealing(s.Node.Stale())
+		if key == nil || key.ID == done {
+			return nil
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return
+		if err := s.reseal(ctx); err != nil {
+			return fmt.Errorf("cannot re-encrypt all secrets with the newest key: %w", err)
 		}
-	}
+		done = key.ID
+		return nil
+	})
+	l.Begin = func() { done = "" }
+	return l
 }
 
 // reseal processes the whole state in batches of rows.

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
@@ -186,10 +187,8 @@ func (c *Cluster) list(ctx context.Context, in keyChange) error {
 		if err == nil || no || not {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 200*time.Millisecond) {
 			return errors.Join(ctx.Err(), err)
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/atomicfile"
@@ -110,20 +111,14 @@ func (u *Upgrader) Finish(ctx context.Context) error {
 	return u.Node.Update(ctx, store.Meta{Action: "FinishUpgrade", Actor: u.Node.Status().ID}, func(tx *store.Tx) error { return tx.Raise(store.Schema) })
 }
 
-// Run finishes the upgrade when its grace period ends. It runs until ctx is done.
-func (u *Upgrader) Run(ctx context.Context) {
-	tick := time.NewTicker(reconcileEvery)
-	defer tick.Stop()
-	for {
-		if now := u.Look(); !now.Finishes.IsZero() && !time.Now().Before(now.Finishes) {
-			_ = u.Finish(ctx) // fails during a change of leader, and is then retried
+// Loop returns the leader's loop that finishes an upgrade when its grace period ends.
+func (u *Upgrader) Loop() reconcile.Loop {
+	return reconcile.Every("upgrade", reconcileEvery, reconcileEvery, func(ctx context.Context) error {
+		if now := u.Look(); now.Finishes.IsZero() || time.Now().Before(now.Finishes) {
+			return nil
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
-	}
+		return u.Finish(ctx)
+	})
 }
 
 // Register adds the operator's handlers. They must run on the leader.

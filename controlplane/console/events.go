@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -73,10 +74,8 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 				return
 			}
 		case <-changed:
-			select {
-			case <-ctx.Done():
+			if !backoff.Sleep(ctx, gather) {
 				return
-			case <-time.After(gather):
 			}
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
@@ -121,10 +122,7 @@ func (c *Console) askAsUser(r *http.Request, service, action, contentType string
 		if !throttled || try == throttledTries {
 			return nil, fmt.Errorf("%s: %w", action, err)
 		}
-		select {
-		case <-r.Context().Done():
-		case <-time.After(pause):
-		}
+		backoff.Sleep(r.Context(), pause)
 	}
 }
 

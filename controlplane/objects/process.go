@@ -11,11 +11,12 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"os"
 	"os/exec"
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/child"
 )
 
 // EngineConfig is the first line of the engine's standard input. The engine exits when that input is closed.
@@ -42,8 +43,7 @@ type Process struct {
 	transport *http.Transport
 
 	mu     sync.Mutex
-	child  *os.Process
-	exited chan struct{}
+	worker *child.Worker
 	closed bool
 }
 
@@ -81,12 +81,8 @@ func (p *Process) ensureRunning() error {
 	if p.closed {
 		return errors.New("the server is shutting down")
 	}
-	if p.child != nil {
-		select {
-		case <-p.exited:
-		default:
-			return nil
-		}
+	if p.worker.Running() {
+		return nil
 	}
 	if err := p.start(); err != nil {
 		return fmt.Errorf("start the object engine: %w", err)
@@ -95,8 +91,7 @@ func (p *Process) ensureRunning() error {
 }
 
 func (p *Process) start() error {
-	c := exec.Command("/proc/self/exe", p.args...) // the file may be a newer program's by now
-	c.Args[0], c.Dir, c.SysProcAttr = "mica", "/", &syscall.SysProcAttr{Setpgid: true}
+	c := child.Self("mica", p.args, "AWS_") // an external store's keys are in the environment
 	in, err := c.StdinPipe()
 	if err != nil {
 		return err
@@ -105,40 +100,51 @@ func (p *Process) start() error {
 	if err != nil {
 		return err
 	}
-	c.Stderr = c.Stdout
-	if err := c.Start(); err != nil {
+	c.Dir, c.Stderr = "/", c.Stdout
+
+	ready := make(chan struct{})
+	worker, err := child.StartWorker(c, func() error { return p.follow(c, out, ready) })
+	if err != nil {
 		return err
 	}
-	defer time.AfterFunc(startTimeout, func() { _ = c.Process.Kill() }).Stop()
+	defer time.AfterFunc(startTimeout, func() { _ = worker.Kill() }).Stop()
+
 	_ = json.NewEncoder(in).Encode(p.config) // if the engine has exited, its output says why
-	lines, last := bufio.NewScanner(out), ""
-	for last != EngineReady {
+	select {
+	case <-worker.Exited:
+		return worker.Err
+	case <-ready:
+	}
+	_ = syscall.Setpriority(syscall.PRIO_PGRP, worker.Pid, engineNice) // only a preference
+	p.worker = worker
+	return nil
+}
+
+// follow reads the engine's output until it exits. It closes ready when the engine accepts connections.
+func (p *Process) follow(c *exec.Cmd, out io.Reader, ready chan<- struct{}) error {
+	lines := bufio.NewScanner(out)
+	for last := ""; last != EngineReady; last = lines.Text() {
 		if !lines.Scan() {
 			return fmt.Errorf("%s (%v)", last, c.Wait())
 		}
-		last = lines.Text()
 	}
-	_ = syscall.Setpriority(syscall.PRIO_PGRP, c.Process.Pid, engineNice) // only a preference
-	exited := make(chan struct{})
-	p.child, p.exited = c.Process, exited
-	go func() {
-		defer close(exited)
-		for lines.Scan() {
-			p.log.Error("the object engine reports an error", "err", lines.Text())
-		}
-		_, _ = io.Copy(io.Discard, out) // after a line that was too long
-		p.log.Info("the object engine has exited", "status", c.Wait())
-	}()
-	return nil
+	close(ready)
+
+	for lines.Scan() {
+		p.log.Error("the object engine reports an error", "err", lines.Text())
+	}
+	_, _ = io.Copy(io.Discard, out) // after a line that was too long
+	p.log.Info("the object engine has exited", "status", c.Wait())
+	return errors.New("it has exited")
 }
 
 // Kill ends the engine at once, which is always safe. The next request starts a new engine.
 func (p *Process) Kill() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.child != nil {
-		_ = p.child.Kill() // it may have exited
-		<-p.exited
+	if p.worker != nil {
+		_ = p.worker.Kill() // it may have exited
+		<-p.worker.Exited
 	}
 	p.transport.CloseIdleConnections()
 }

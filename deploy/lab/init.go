@@ -17,6 +17,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // nodeSpec is what a node's init receives.
@@ -230,10 +232,8 @@ func makeNetwork(ctx context.Context, n nodeSpec) error {
 		if _, err := net.InterfaceByName("eth0"); err == nil {
 			break
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return errors.New("eth0 did not appear")
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 	if n.Host {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // upLimit is how long a cluster may take to be whole: libvirt's first start asks QEMU
@@ -109,10 +110,8 @@ func (l *Lab) retry(ctx context.Context, fn func() error) error {
 		if err == nil {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 200*time.Millisecond) {
 			return err
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 }

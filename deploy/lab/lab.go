@@ -28,6 +28,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Switch is the name of the node that the others are wired to.
@@ -255,10 +256,8 @@ func (l *Lab) boot(ctx context.Context, name string) error {
 // kernel has finished exec, and until then the command line is empty.
 func (l *Lab) awaitInit(ctx context.Context, name string) error {
 	for l.init(name) == 0 {
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Millisecond) {
 			return context.Cause(ctx)
-		case <-time.After(time.Millisecond):
 		}
 	}
 	return nil
@@ -316,10 +315,8 @@ func (l *Lab) ready(ctx context.Context, name string) error {
 		if l.init(name) == 0 {
 			return errors.New("its init process exited")
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			return fmt.Errorf("it did not start: %w", context.Cause(ctx))
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }
@@ -355,10 +352,8 @@ func (l *Lab) PowerOff(ctx context.Context, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	for l.init(name) != 0 || l.attached(name) {
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return fmt.Errorf("cannot stop node %s: one of its processes is stuck in the kernel", name)
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 	_ = os.Remove(filepath.Join(l.dir(name), "init.pid"))

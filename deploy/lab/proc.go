@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Process is one that runs in a node.
@@ -169,10 +171,8 @@ func (l *Lab) Restart(ctx context.Context, node, unit string) error {
 		if err == nil && strings.TrimSpace(string(b)) != strconv.Itoa(old.Inner) {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 5*time.Millisecond) {
 			return fmt.Errorf("%s on %s did not restart: %w", unit, node, ctx.Err())
-		case <-time.After(5 * time.Millisecond):
 		}
 	}
 }

@@ -24,19 +24,19 @@ import (
 
 	"github.com/micacloud/mica/hostagent/agent/assigned"
 	"github.com/micacloud/mica/hostagent/agent/metrics"
-	"github.com/micacloud/mica/hostagent/network/hostnet"
-	"github.com/micacloud/mica/hostagent/network/logspool"
-	"github.com/micacloud/mica/internal/guest/cpuarch"
-
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/guest/guardian"
 	"github.com/micacloud/mica/hostagent/guest/migrate"
 	"github.com/micacloud/mica/hostagent/host/firmware"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/hostagent/network/hostnet"
+	"github.com/micacloud/mica/hostagent/network/logspool"
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/loop"
+	"github.com/micacloud/mica/internal/guest/cpuarch"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/kernel/probe"
@@ -198,7 +198,7 @@ func New(cfg Config) (*Agent, error) {
 		}
 		a.exec.Mover = a.mover
 	}
-	pauses := [2]time.Duration{200 * time.Millisecond, 15 * time.Second}
+	pauses := backoff.Between(200*time.Millisecond, 15*time.Second)
 	a.boots = &loop.Loop[string]{
 		Name: "boot", Do: a.boot, Keys: a.instances, Resync: cfg.Resync, Workers: 8, Timeout: 2 * time.Minute, Backoff: pauses, Log: cfg.Log,
 	}

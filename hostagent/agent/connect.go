@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/host/hostdev"
 	"github.com/micacloud/mica/hostagent/network/balancer"
 	"github.com/micacloud/mica/hostagent/network/clientvpn"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -55,10 +56,7 @@ func (a *Agent) find(ctx context.Context, but ...string) *link {
 			return nil
 		}
 		pause := a.refused(err, time.Since(from))
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
+		backoff.Sleep(ctx, pause)
 	}
 	return nil
 }

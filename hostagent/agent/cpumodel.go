@@ -2,9 +2,9 @@ package agent
 
 import (
 	"context"
-	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -19,7 +19,7 @@ func (a *Agent) watchProcessor(ctx context.Context) {
 	if c, ok := a.cfg.Hypervisor.(hypervisor.Configured); ok {
 		host = c.Host()
 	}
-	for retry := lookEvery; ; {
+	for failures := 0; ; {
 		p, err := h.Processor(ctx, a.cfg.Accel)
 		pause := machinesEvery
 		switch {
@@ -27,17 +27,16 @@ func (a *Agent) watchProcessor(ctx context.Context) {
 			return
 		case err != nil:
 			a.cfg.Log.Warn("cannot report this host's CPU models; will retry", "host_id", a.cfg.HostID, "err", err)
-			pause, retry = retry, min(2*retry, machinesEvery)
+			failures++
+			pause = backoff.Between(lookEvery, machinesEvery).After(failures)
 		default:
 			a.status.processor.Store(&agentpb.Processor{
 				Vendor: p.Vendor, Models: p.Models, Features: p.Features, NestedFeatures: p.NestedFeatures, NestedByDefault: host.Nested,
 			})
 			a.status.hint()
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 	}
 }

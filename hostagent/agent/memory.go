@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -27,10 +28,8 @@ func (m memories) Save(ctx context.Context, b *agentpb.Boot) error {
 		return err
 	}
 	for !m.a.snapshots.take(b.InstanceId) {
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return boot.ErrNotYet
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 	defer m.a.snapshots.free(b.InstanceId, 0)
@@ -76,10 +75,8 @@ func (m memories) Woke(b *agentpb.Boot) {
 			if err = m.saver.SetClock(ctx, b.InstanceId, b.Epoch); err == nil {
 				return
 			}
-			select {
-			case <-ctx.Done():
+			if !backoff.Sleep(ctx, time.Second) {
 				return
-			case <-time.After(time.Second):
 			}
 		}
 		m.a.cfg.Log.Info("cannot set the clock of a resumed guest; the guest must set it itself", "instance_id", b.InstanceId, "err", err)

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -106,10 +107,8 @@ func (a *Agent) measure(ctx context.Context) {
 	hostMeasured := false
 	for minute := time.Now().Truncate(time.Minute); ; {
 		began := time.Now().Truncate(measureEvery)
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Until(began.Add(measureEvery))) {
 			return
-		case <-time.After(time.Until(began.Add(measureEvery))):
 		}
 		next := began.Add(measureEvery).Truncate(time.Minute)
 		var boots []*agentpb.Boot

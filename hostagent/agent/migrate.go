@@ -3,6 +3,8 @@ package agent
 import (
 	"context"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // takeGuests accepts incoming migrations and other requests from other hosts' agents until ctx ends.
@@ -14,9 +16,6 @@ func (a *Agent) takeGuests(ctx context.Context) {
 		if err := a.mover.Serve(ctx); err != nil && ctx.Err() == nil {
 			a.cfg.Log.Error("cannot accept incoming migrations", "host_id", a.cfg.HostID, "err", err)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(5 * time.Second):
-		}
+		backoff.Sleep(ctx, 5*time.Second)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/longlock"
 	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -59,7 +60,7 @@ func newSnapshots(a *Agent) *snapshots {
 	}
 	s.loop = &loop.Loop[string]{
 		Name: "snapshot", Do: s.do, Keys: s.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: 7 * 24 * time.Hour,
-		Backoff: [2]time.Duration{time.Second, time.Minute}, Log: a.cfg.Log,
+		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return s
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -49,7 +50,7 @@ func newTemplates(a *Agent) *templates {
 	t := &templates{a: a, dir: filepath.Join(a.cfg.DataDir, "templates"), failed: map[string]time.Time{}}
 	t.loop = &loop.Loop[string]{
 		Name: "template", Do: t.do, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 1, Timeout: time.Hour,
-		Backoff: [2]time.Duration{5 * time.Second, 10 * time.Minute}, Log: a.cfg.Log,
+		Backoff: backoff.Between(5*time.Second, 10*time.Minute), Log: a.cfg.Log,
 	}
 	return t
 }
@@ -169,10 +170,8 @@ func (t *templates) make(ctx context.Context, want *agentpb.Template) (failure, 
 		if t.a.set.Item("template/"+id) == nil {
 			return errors.New("fast launch was disabled"), nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 250*time.Millisecond) {
 			return nil, ctx.Err()
-		case <-time.After(250 * time.Millisecond):
 		}
 	}
 }

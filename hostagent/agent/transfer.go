@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/hostagent/guest/boot"
 	"github.com/micacloud/mica/hostagent/storage/snapshot"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/internal/net/download"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -32,7 +33,7 @@ func newTransfers(a *Agent) *transfers {
 	t := &transfers{a: a, busy: map[string]bool{}}
 	t.loop = &loop.Loop[string]{
 		Name: "transfer", Do: t.do, Keys: t.keys, Resync: 6 * a.cfg.Resync, Workers: 2, Timeout: 7 * 24 * time.Hour,
-		Backoff: [2]time.Duration{time.Second, time.Minute}, Log: a.cfg.Log,
+		Backoff: backoff.Between(time.Second, time.Minute), Log: a.cfg.Log,
 	}
 	return t
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/blockserver"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/loop"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -47,7 +48,7 @@ func newLoading(a *Agent) *loading {
 	l := &loading{a: a, seen: map[string]loaded{}}
 	l.loop = &loop.Loop[string]{
 		Name: "loading", Do: l.do, Keys: l.keys, Resync: 6 * a.cfg.Resync, Workers: 4, Timeout: time.Minute,
-		Backoff: [2]time.Duration{time.Second, 15 * time.Second}, Log: a.cfg.Log,
+		Backoff: backoff.Between(time.Second, 15*time.Second), Log: a.cfg.Log,
 	}
 	return l
 }

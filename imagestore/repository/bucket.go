@@ -17,6 +17,8 @@ import (
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // bucketRequests is the most requests that bulk work keeps in flight. At 50 ms each they move 2.5 GiB of blocks a second.
@@ -141,10 +143,7 @@ func withGrace(ctx context.Context) (context.Context, func()) {
 	late, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {
 		if errors.Is(ctx.Err(), context.Canceled) {
-			select {
-			case <-late.Done():
-			case <-time.After(writeGrace):
-			}
+			backoff.Sleep(late, writeGrace)
 		}
 		cancel(ctx.Err())
 	})

@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/minio/minio-go/v7"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // timing says how requests to a bucket are retried.
@@ -43,9 +45,9 @@ func WithShortRetries(ctx context.Context) context.Context {
 // retry repeats an idempotent request until it succeeds, fails permanently, or runs out of time. The result is one
 // of the package's errors, and always names what the store or the network last did.
 func (b *Bucket) retry(ctx context.Context, request func(context.Context) error) error {
-	began, pause, stall := time.Now(), b.timing.firstPause, b.timing.stall
+	began, stall := time.Now(), b.timing.stall
 	var last error
-	for ctx.Err() == nil {
+	for failures := 1; ctx.Err() == nil; failures++ {
 		err := request(withStallLimit(ctx, stall))
 		if err == nil || response(err).Code == minio.NoSuchKey {
 			b.answered.Store(true)
@@ -67,11 +69,9 @@ func (b *Bucket) retry(ctx context.Context, request func(context.Context) error)
 		if errors.Is(err, errStalled) {
 			stall = min(2*stall, 4*b.timing.stall) // the link may only be slow
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(min(pause/2+rand.N(pause/2+1), left)):
-		}
-		pause = min(2*pause, b.timing.longestPause)
+
+		pause := backoff.Between(b.timing.firstPause, b.timing.longestPause).After(failures)
+		backoff.Sleep(ctx, min(pause/2+rand.N(pause/2+1), left))
 	}
 	return b.interrupted(ctx, last)
 }

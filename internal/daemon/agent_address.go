@@ -9,6 +9,8 @@ import (
 	"net/netip"
 	"slices"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // errReaddressed ends an agent so that it starts again. Its tunnels and its listener for migrations are bound to one address.
@@ -45,10 +47,8 @@ func awaitNewAddress(ctx context.Context, old netip.Addr, own func() ([]net.Addr
 		return err == nil && p.Addr() == old.WithZone("")
 	}
 	for {
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, addressCheckEvery) {
 			return false
-		case <-time.After(addressCheckEvery):
 		}
 
 		if all, err := own(); err != nil || slices.ContainsFunc(all, isOld) {

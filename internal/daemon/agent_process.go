@@ -32,6 +32,7 @@ import (
 	"github.com/micacloud/mica/hostagent/storage/simdisk"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/netplane/kernel"
@@ -265,7 +266,7 @@ func openDriver(cfg *Config, log *slog.Logger, host hypervisor.Host, cpus topolo
 
 // simulated describes hosts that exist in this process alone, spread over all zones.
 func simulated(base agent.Config, cfg *Config) ([]agent.Config, error) {
-	memory, err := ParseSize(cfg.SimMemory)
+	memory, err := units.ParseMiB(cfg.SimMemory)
 	if err != nil {
 		return nil, fmt.Errorf("sim-memory: %w", err)
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/trail"
-	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/services/logs"
 	"github.com/micacloud/mica/controlplane/services/s3/delivery"
 	"github.com/micacloud/mica/controlplane/state/model"
@@ -99,8 +98,7 @@ func (s *serverProcess) keepCalls(ctx context.Context, lines *logs.Writer) {
 	if s.cluster != nil {
 		s.cluster.HandleServers("POST "+pathCalls, answering(s.journal.Lookup))
 	}
-	courier := &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
-	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, courier.Run) })
+	s.leaderParts.Trails = &trail.Deliverer{DB: s.node, Servers: s.journals, Put: s.putTrail, Lines: lines.Write, Every: 5 * time.Minute, Log: s.log, Now: s.cfg.now}
 }
 
 // putTrail writes an object of an account's trail.

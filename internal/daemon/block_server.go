@@ -6,10 +6,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/storage/blockserver"
+	"github.com/micacloud/mica/internal/child"
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
@@ -27,43 +27,36 @@ func blocksFolder(runDir string) string { return filepath.Join(runDir, "blocks")
 
 // blockServer returns the agent's way to the server, which runs on when the agent ends.
 func blockServer(runDir string) *blockserver.Client {
-	return &blockserver.Client{Folder: blocksFolder(runDir), Start: func(folder string) error {
+	return &blockserver.Client{Folder: blocksFolder(runDir), Start: func(string) error {
 		c, err := blocksProcess(context.Background(), systemd.Host{}, runDir)
-		if err != nil {
-			return err
+		if err == nil {
+			_, err = blocksDaemon(runDir).Start(c)
 		}
-		log, err := os.OpenFile(filepath.Join(folder, "log"), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-		if err != nil {
-			return err
-		}
-		defer log.Close()
-		c.Stdout, c.Stderr = log, log
-		if err := c.Start(); err != nil {
-			return err
-		}
-		go func() { _ = c.Wait() }()
-		return nil
+		return err
 	}}
+}
+
+// blocksDaemon describes the block server. Nobody stops it: it exits when it is idle.
+func blocksDaemon(runDir string) child.Daemon {
+	return child.Daemon{
+		Description: "block server for volumes that are loading from snapshots", Dir: blocksFolder(runDir), Log: "log", Service: true,
+	}
 }
 
 // blocksProcess returns the command that starts the block server. Under systemd the server is a separate unit.
 func blocksProcess(ctx context.Context, host systemd.Host, runDir string) (*exec.Cmd, error) {
 	args := []string{"blocks", "--run-dir", runDir}
-	if _, err := exec.LookPath("systemd-run"); err == nil && host.RunsMica() {
-		self, err := os.Executable()
-		if err != nil {
-			return nil, err
-		}
-		unit := systemd.Unit{Description: "block server for volumes that are loading from snapshots"}
-		command, err := host.Command(ctx, unit, append([]string{self}, args...)...)
-		if err != nil {
-			return nil, err
-		}
-		return exec.Command(command[0], command[1:]...), nil
+	if _, err := exec.LookPath("systemd-run"); err != nil || !host.RunsMica() {
+		c := child.Self("mica", args, "AWS_")
+		c.Dir = "/"
+		return c, nil
 	}
-	c := exec.Command("/proc/self/exe", args...) // the file may be a newer program's by now
-	c.Args[0], c.Dir, c.SysProcAttr = "mica", "/", &syscall.SysProcAttr{Setsid: true}
-	return c, nil
+
+	self, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	return blocksDaemon(runDir).Command(ctx, host, append([]string{self}, args...)...)
 }
 
 // orderRunningUnits makes the units that an older release started stop after the guests. A failure is only logged, because

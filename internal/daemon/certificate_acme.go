@@ -16,6 +16,7 @@ import (
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/net/acmehttp"
 )
 
@@ -78,19 +79,19 @@ func (a *acmeCertificates) current(name string) (*tls.Certificate, error) {
 
 // obtain tries until the name has a certificate, which the manager then renews. The pauses grow, because CAs limit failed attempts.
 func (a *acmeCertificates) obtain(ctx context.Context, name string) {
-	for pause := 2 * time.Minute; ; pause = min(2*pause, time.Hour) {
+	for failures := 1; ; failures++ {
 		cert, err := a.get(name)
 		a.results.Store(name, err)
 		if err == nil {
 			a.log.Info("using a certificate from the ACME server", "name", name, "expires", cert.Leaf.NotAfter)
 			return
 		}
+
+		pause := backoff.Between(2*time.Minute, time.Hour).After(failures)
 		a.log.Warn("cannot get a certificate by ACME; the CA must be able to reach this server on port 443 of the name",
 			"name", name, "retry_in", pause, "err", err)
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 	}
 }

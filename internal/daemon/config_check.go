@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
@@ -120,7 +121,7 @@ func (c *Config) checkAddress(setting, address string) error {
 func (c *Config) checkHost() error {
 	// A server has no flags for these two, but it may share its file with a host.
 	c.Hypervisor, c.Accel = cmp.Or(c.Hypervisor, "sim"), cmp.Or(c.Accel, "auto")
-	_, sizeErr := ParseSize(c.SimMemory)
+	_, sizeErr := units.ParseMiB(c.SimMemory)
 	_, cpusErr := cpuset.Parse(c.DedicatedCPUs)
 	return cmp.Or(
 		c.require(c.Hypervisor == "libvirt" || c.Hypervisor == "sim", "hypervisor", c.Hypervisor, "libvirt or sim"),
@@ -136,7 +137,7 @@ func (c *Config) checkHost() error {
 
 // checkServer checks settings for which a host has no flags, and therefore no valid defaults.
 func (c *Config) checkServer() error {
-	memoryMiB, _ := ParseSize(c.ServerMemory)
+	memoryMiB, _ := units.ParseMiB(c.ServerMemory)
 	return cmp.Or(
 		c.require(c.ServerMemory == "" || memoryMiB >= 512, "server-memory", c.ServerMemory, "a size such as 4G, and at least 512M"),
 		c.require(accountName.MatchString(c.AccountID), "account-id", c.AccountID, "12 digits"),

@@ -95,7 +95,7 @@ func apiFlags(f *pflag.FlagSet) {
 		"see docs/reference/quotas.md for the names")
 	f.StringSlice("audit", usualAudit, "`kinds` of API calls to record in the audit log: any of changes, refused and reads; "+
 		"none disables the audit log")
-	f.Duration("audit-keep", usualAuditKeep, "how long to keep audit log entries, such as 2160h for 90 days; 0 keeps them forever")
+	f.Duration("audit-keep", usualAuditKeep, "how long to keep audit log entries, such as 90d; 0 keeps them forever")
 	f.String("buckets", "", "`location` of S3 objects: a directory, which servers may share, or s3://PREFIX?endpoint=https://HOST "+
 		"(default: buckets in the data directory of one server)")
 	f.String("trails", "", "`location` of the buckets for CloudTrail trails, the same on all servers: "+

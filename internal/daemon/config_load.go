@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/units/unitflag"
 )
 
 // A layer holds the settings of one source by name. Every value is held by a flag and was parsed by
@@ -36,6 +37,7 @@ func settingFlags() *pflag.FlagSet {
 		declare(command)
 		all.AddFlagSet(command)
 	}
+	unitflag.Extend(all)
 	return all
 }
 
@@ -145,7 +147,7 @@ var flagFormats = map[string]string{
 	"bool":        "true or false",
 	"int":         "a whole number",
 	"float64":     "a number such as 1.5",
-	"duration":    "a duration with the unit s, m or h, such as 30s, 1h30m or 2160h (90 days)",
+	"duration":    "a duration with a unit, such as 30s, 1h30m or 90d",
 	"stringSlice": "a list separated by commas, with double quotes only around whole items",
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
@@ -149,12 +150,12 @@ func TestConfigRefuses(t *testing.T) {
 
 func TestSize(t *testing.T) {
 	for in, want := range map[string]int64{"512M": 512, "256G": 262144, "2T": 2 << 20} {
-		if got, err := ParseSize(in); err != nil || got != want {
+		if got, err := units.ParseMiB(in); err != nil || got != want {
 			t.Errorf("%s: %d %v", in, got, err)
 		}
 	}
 	for _, in := range []string{"", "G", "12", "-1G", "1.5G"} {
-		if _, err := ParseSize(in); err == nil {
+		if _, err := units.ParseMiB(in); err == nil {
 			t.Errorf("%q was read", in)
 		}
 	}

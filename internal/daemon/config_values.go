@@ -99,18 +99,6 @@ func SecretText(flag, value string) (string, error) {
 	return text, nil
 }
 
-// ParseSize reads a number of bytes such as 256G and returns MiB.
-func ParseSize(s string) (int64, error) {
-	units := map[byte]int64{'M': 1, 'G': 1 << 10, 'T': 1 << 20}
-	if s != "" && units[s[len(s)-1]] > 0 {
-		n, err := strconv.ParseInt(s[:len(s)-1], 10, 64)
-		if err == nil && n > 0 {
-			return n * units[s[len(s)-1]], nil
-		}
-	}
-	return 0, fmt.Errorf("%q: must be a size such as 512M or 256G", s)
-}
-
 // parseCommands returns the programs that events may be sent to, by their names.
 func parseCommands(all []string) (map[string]string, error) {
 	out := map[string]string{}

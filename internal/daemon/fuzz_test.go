@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/aws/customtype"
 	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/base/units"
 	"github.com/micacloud/mica/internal/crypto/backupkey"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/guest/cpuset"
@@ -30,7 +31,7 @@ func FuzzShortValues(f *testing.F) {
 		if d, err := runlimit.ParseDuration(text); err == nil && d < 0 {
 			t.Errorf("%q is %v", text, d)
 		}
-		if n, err := ParseSize(text); err == nil && n < 0 {
+		if n, err := units.ParseMiB(text); err == nil && n < 0 {
 			t.Errorf("%q is %d MiB", text, n)
 		}
 		customtype.Parse(text)

@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 
 	"github.com/micacloud/mica/hostagent/guest/guardian"
@@ -16,6 +17,10 @@ func guardianFolder(runDir string) guardian.Folder {
 func RunGuardian(ctx context.Context, runDir, logFormat string) error {
 	log, err := newLogger(&Config{LogLevel: "info", LogFormat: logFormat})
 	if err != nil {
+		return err
+	}
+	// The agent may start later, and QEMU must be able to reach its sockets in this directory.
+	if err := os.MkdirAll(runDir, 0o755); err != nil {
 		return err
 	}
 	return (&guardian.Guardian{Folder: guardianFolder(runDir), Log: log}).Run(ctx)

@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // serveImage gives a member the file of an image or of an upload, if it is here.
@@ -102,10 +103,8 @@ func (s *serverProcess) library(ctx context.Context) {
 			body.Close()
 			s.log.Info("fetched an image from another server", "image_id", i.ID, "err", err)
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Second) {
 			return
-		case <-time.After(10 * time.Second):
 		}
 		select {
 		case <-ctx.Done():

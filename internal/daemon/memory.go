@@ -11,11 +11,13 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // serverMemory returns how many bytes the server and its child processes may use, or 0 if that is unknown.
 func (c *Config) serverMemory() int64 {
-	if mib, err := ParseSize(c.ServerMemory); err == nil {
+	if mib, err := units.ParseMiB(c.ServerMemory); err == nil {
 		return mib << 20
 	}
 	return memoryLimit(os.DirFS("/"))

@@ -7,6 +7,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 func logTo(cfg *Config) (*slog.Logger, error) {
@@ -50,12 +52,5 @@ func (g *group) stop() {
 
 // wait polls until ok or ctx ends.
 func wait(ctx context.Context, ok func() bool) error {
-	for !ok() {
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(5 * time.Millisecond):
-		}
-	}
-	return nil
+	return backoff.Between(5*time.Millisecond, 5*time.Millisecond).Poll(ctx, func() (bool, error) { return ok(), nil })
 }

@@ -155,10 +155,9 @@ func (s *serverProcess) finishUpgrades(ctx context.Context) {
 		}
 	}
 	u.Register(s.admin.HandleFunc)
-	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, u.Run) })
 	s.sealer.Register(s.admin.HandleFunc)
 	s.bg.wg.Go(func() { s.sealer.Run(ctx) })
-	s.bg.wg.Go(func() { cluster.WhileLeading(ctx, s.node, s.sealer.Reseal) })
+	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster
 }
 
 // joinCluster starts what serves other servers and hosts.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // listen takes the API's ports, so that a port of somebody else's ends this process before it
@@ -101,10 +102,7 @@ func (s *serverProcess) catchUp(ctx context.Context) bool {
 			s.caughtUp.Store(true)
 			return true
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(20 * time.Millisecond):
-		}
+		backoff.Sleep(ctx, 20*time.Millisecond)
 	}
 	return false
 }

@@ -41,6 +41,8 @@ import (
 
 // serverProcess is a running server: all of `mica server`, and the control plane of `mica up`.
 type serverProcess struct {
+	leaderParts assembly.Parts // filled in while the server starts
+
 	cfg       *Config
 	log       *slog.Logger
 	fail      context.CancelCauseFunc
@@ -217,7 +219,8 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 	s.admin.HandleFunc("GET /v1/events", func(w http.ResponseWriter, r *http.Request) { s.events(ctx, w, r) })
 	s.admin.HandleFunc("POST "+PathTestMail, s.sendTestMail)
 	bg.wg.Go(func() { s.sweepUploads(c) })
-	bg.wg.Go(func() { parts.Lead(c) })
+	s.leaderParts.Backups = s.operator.Backups
+	bg.wg.Go(func() { parts.Lead(c, s.leaderParts) })
 	bg.wg.Go(func() {
 		if err := s.mark.Follow(c, cfg.DataDir, s.node); err != nil {
 			s.log.Error("cannot record the identity and position of this server's log", "err", err)
@@ -229,7 +232,6 @@ func (s *serverProcess) startLoops(ctx context.Context, parts *assembly.Server, 
 			s.log.Error("cannot remove the operator's access key from the data directory", "err", err)
 		}
 	})
-	bg.wg.Go(func() { cluster.WhileLeading(c, s.node, s.operator.Backups.Run) })
 	return nil
 }
 

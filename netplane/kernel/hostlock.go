@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 	"github.com/micacloud/mica/netplane/plan"
 )
@@ -82,10 +83,8 @@ func LockHost(ctx context.Context, prefix string) (*HostLock, error) {
 		if inUse := (*InUseError)(nil); !errors.As(err, &inUse) {
 			return l, err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, lookAgain) {
 			return nil, err
-		case <-time.After(lookAgain):
 		}
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/internal/client/useragent"
 )
@@ -231,13 +232,11 @@ const awaited = 20 * time.Second
 func (c *exchange) await(ctx context.Context, made string) {
 	ctx, cancel := context.WithTimeout(ctx, awaited)
 	defer cancel()
-	for pause := time.Millisecond; !c.action.Arrived(c.call(ctx, c.s.db.Stale().ReadOnly(), nil), made); pause = min(2*pause, 50*time.Millisecond) {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause):
-		}
-	}
+
+	// If the change does not arrive in time, the client gets the response anyway.
+	_ = backoff.Between(time.Millisecond, 50*time.Millisecond).Poll(ctx, func() (bool, error) {
+		return c.action.Arrived(c.call(ctx, c.s.db.Stale().ReadOnly(), nil), made), nil
+	})
 }
 
 // fail writes an error, and logs it once if it is the server's own.

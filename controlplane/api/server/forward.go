@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Forwarder has changes made by the server that leads.
@@ -128,10 +129,8 @@ func (s *Server) view(ctx context.Context) (store.View, error) {
 		if err == nil || peers == nil || !errors.Is(err, store.ErrNotLeader) || time.Now().After(limit) {
 			return v, err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return v, err
-		case <-time.After(10 * time.Millisecond):
 		}
 		settle, cancel := context.WithDeadline(ctx, limit)
 		_ = peers.Settled(settle) // what comes of it, Read says

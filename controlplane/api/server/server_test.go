@@ -27,6 +27,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -384,8 +385,8 @@ func TestClientTokensEnd(t *testing.T) {
 
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), Resync: 5 * time.Second, Ensure: func(*store.Tx) error { return nil }}
-		loops.Run(ctx)
+		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+		reconcile.Runner{DB: f.db, Log: loops.Log}.Run(ctx, loops.Loops()...)
 
 		rows := 0
 		for range store.ClientTokens.List(f.db.Stale()) {

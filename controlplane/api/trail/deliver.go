@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -43,18 +44,18 @@ const (
 	window = int64(15 * time.Minute)
 )
 
-// Run delivers until ctx ends.
-func (c *Deliverer) Run(ctx context.Context) {
-	t := time.NewTicker(c.Every)
-	defer t.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-t.C:
+// Loop returns the leader's loop that delivers. Its first delivery is one period after the start of the term.
+func (c *Deliverer) Loop() reconcile.Loop {
+	var first bool
+	l := reconcile.Every("trails", c.Every, c.Every, func(ctx context.Context) error {
+		if !first {
 			c.Deliver(ctx, c.Now().Add(-settling))
 		}
-	}
+		first = false
+		return nil
+	})
+	l.Begin = func() { first = true }
+	return l
 }
 
 // Deliver brings the calls until a time.

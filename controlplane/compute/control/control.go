@@ -4,59 +4,53 @@
 package control
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"iter"
 	"log/slog"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/balancing"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
-	"github.com/micacloud/mica/internal/base/loop"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
-// Control runs the loops.
+// Control has the loops that keep instances, hosts and networks in order.
 type Control struct {
-	DB     store.DB
-	Log    *slog.Logger
-	Resync time.Duration
+	DB  store.DB
+	Log *slog.Logger
 	// Ensure makes what every account is to have; it is run at the start and now and then.
 	Ensure func(tx *store.Tx) error
 	// Fenced reports whether the marked guests of a host have ended for certain, as it has
 	// not been heard for its lease and more; nil is never.
 	Fenced func(host string) bool
-	// Services are the loops of services, besides control's own.
-	Services []reconcile.Loop
 	// Placement is the operator's policy for the hosts.
 	Placement scheduler.Policy
 	// Now is this server's wall clock; nil is time.Now.
 	Now func() time.Time
 }
 
-// scans is how many times less often than other things instances and boots are gone through:
-// there may be a million, and what changes is hinted at.
-const scans = 60
+// retryAfter is how long an instance waits for its turn or for capacity.
+const retryAfter = time.Second
 
-// loops is the table of control's own loops.
-func (c *Control) loops() []reconcile.Loop {
-	soon := [2]time.Duration{100 * time.Millisecond, 5 * time.Second}
+// Loops returns the loops. Those over instances and boots scan rarely and rely on hints, because there may be a million.
+func (c *Control) Loops() []reconcile.Loop {
+	soon := backoff.Between(100*time.Millisecond, 5*time.Second)
 	return []reconcile.Loop{
-		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Rarely: scans, Workers: 4,
+		{Name: "instance", Keys: c.instances, Do: c.instance, Hint: hintInstance, Interval: time.Minute, Workers: 4,
 			Account: store.Instances.Account},
-		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Rarely: 10, Backoff: [2]time.Duration{50 * time.Millisecond, 5 * time.Second}},
-		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Rarely: 10 * scans, Timeout: time.Minute},
+		{Name: "accounts", Keys: reconcile.One, Do: c.ensure, Interval: 10 * time.Second, Backoff: backoff.Between(50*time.Millisecond, 5*time.Second)},
+		{Name: "client tokens", Keys: reconcile.One, Do: forgetTokens, Interval: 10 * time.Minute, Timeout: time.Minute},
 		{Name: "recovery", Keys: c.lost, Do: c.recover, Backoff: soon},
-		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Rarely: scans, Backoff: soon},
+		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Interval: time.Minute, Backoff: soon},
 		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
-		{Name: "hosts", Keys: reconcile.One, Do: c.index, Rarely: 2},
+		{Name: "hosts", Keys: reconcile.One, Do: c.index, Interval: 2 * time.Second},
 		{Name: "capacity reservation", Keys: keysOf(store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }),
 			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
 				return lifecycle.ReconcileReservation(tx, c.Placement, id)
@@ -66,12 +60,12 @@ func (c *Control) loops() []reconcile.Loop {
 		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
 		{Name: "VPC endpoint node", Keys: keysOf(store.EndpointNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
 		{Name: "Client VPN target network", Keys: keysOf(store.ClientVPNNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Rarely: scans,
+		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Interval: time.Minute,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
 		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
 			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
-		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Rarely: 6},
-		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Rarely: 6},
+		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Interval: 6 * time.Second},
+		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Interval: 6 * time.Second},
 	}
 }
 
@@ -103,51 +97,6 @@ func keysOf[R any](t *store.Table[R], id func(R) string) func(store.View) iter.S
 				if !yield(id(row)) {
 					return
 				}
-			}
-		}
-	}
-}
-
-// Run works until ctx ends. On a server that is not the leader every step is refused,
-// and tried again.
-func (c *Control) Run(ctx context.Context) {
-	table := slices.Concat(c.loops(), c.Services)
-	running := make([]*loop.Loop[string], len(table))
-	for n, l := range table {
-		if l.Backoff[0] == 0 {
-			l.Backoff = [2]time.Duration{100 * time.Millisecond, 10 * time.Second}
-		}
-		running[n] = &loop.Loop[string]{
-			Name: l.Name, Keys: func() iter.Seq[string] { return l.Keys(c.DB.Stale()) },
-			Do:     func(ctx context.Context, key string) (time.Duration, error) { return l.Do(ctx, c.DB, key, c.now()) },
-			Resync: time.Duration(max(l.Rarely, 1)) * c.Resync, Workers: max(l.Workers, 1), Timeout: cmp.Or(l.Timeout, 10*time.Second), Backoff: l.Backoff, Log: c.Log,
-		}
-		if l.Account != nil {
-			running[n].Share = func(key string) string { return l.Account(c.DB.Stale(), key) }
-		}
-	}
-	var all sync.WaitGroup
-	feed := c.DB.Follow() // before the loops look at everything
-	all.Go(func() { c.follow(ctx, feed, table, running) })
-	for _, l := range running {
-		all.Go(func() { l.Run(ctx) })
-	}
-	all.Wait()
-}
-
-// follow passes on what was written to the loops that want hints.
-func (c *Control) follow(ctx context.Context, feed *store.Follower, table []reconcile.Loop, running []*loop.Loop[string]) {
-	for range store.Commits(c.DB, ctx.Done()) {
-		wrote, known := feed.Next()
-		for n, l := range table {
-			if l.Hint == nil {
-				continue
-			}
-			if !known {
-				running[n].HintAll()
-			}
-			for _, w := range wrote {
-				l.Hint(feed.View(), w, running[n].Hint)
 			}
 		}
 	}
@@ -203,8 +152,8 @@ func waits(v store.View, i *model.Instance) bool {
 func (c *Control) instance(ctx context.Context, db store.DB, id string, now time.Time) (time.Duration, error) {
 	v := db.Stale()
 	due := lifecycle.DueAt(v, id, now)
-	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > c.Resync) {
-		return c.Resync, nil // others go first: nothing of its own will tell when they have
+	if i := store.Instances.Get(v, id); i != nil && waits(v, i) && (due.IsZero() || due.Sub(now) > retryAfter) {
+		return retryAfter, nil // others go first: nothing of its own will tell when they have
 	}
 	if due.IsZero() {
 		return 0, nil
@@ -223,7 +172,7 @@ func (c *Control) instance(ctx context.Context, db store.DB, id string, now time
 	if err == nil && again {
 		return time.Millisecond, nil
 	}
-	return c.Resync, err // what could not be done, for want of room, is tried again
+	return retryAfter, err // what could not be done, for want of room, is tried again
 }
 
 func (c *Control) now() time.Time {

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -40,10 +41,10 @@ func TestTimeAlone(t *testing.T) {
 			return lifecycle.Begin(tx, i, lifecycle.Size{VCPUs: 1, MemoryMiB: 128}, "host-1", "")
 		})
 		var ensured atomic.Int32
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: time.Second, Ensure: func(*store.Tx) error { ensured.Add(1); return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { ensured.Add(1); return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
-		wg.Go(func() { c.Run(ctx) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
 		defer wg.Wait()
 		defer cancel()
 
@@ -88,11 +89,11 @@ func TestTokensExpire(t *testing.T) {
 			}
 			return store.ClientTokens.Put(tx, &model.ClientToken{ID: "a/r/RunInstances/t", At: tx.Now()})
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: 5 * time.Second, Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithTimeout(t.Context(), 25*time.Hour)
 		defer cancel()
 		var wg sync.WaitGroup
-		wg.Go(func() { c.Run(ctx) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
 		time.Sleep(23 * time.Hour)
 		if store.ClientTokens.Get(db.Stale(), "a/r/RunInstances/t") == nil {
 			t.Error("gone before a day was over")
@@ -135,10 +136,10 @@ func TestReservedCapacity(t *testing.T) {
 			row := &model.CapacityReservation{ID: "cr-1", Owned: model.Owned{Account: "1", Region: "r"}, Zone: "ra", Arch: "x86_64", VCPUs: 1, MemoryMiB: 1024, Total: 2, State: model.ReservationActive, End: end, Created: tx.Now()}
 			return store.CapacityReservations.Put(tx, row)
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: time.Second, Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
-		wg.Go(func() { c.Run(ctx) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
 		defer wg.Wait()
 		defer cancel()
 		row := func() *model.CapacityReservation { return store.CapacityReservations.Get(db.Stale(), "cr-1") }

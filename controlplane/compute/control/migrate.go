@@ -29,12 +29,12 @@ func (c *Control) migration(ctx context.Context, db store.DB, id string, now tim
 	}
 	why, due := lifecycle.MoveDue(v, b, now)
 	if why == "" {
-		if due.IsZero() || due.Sub(now) > c.Resync {
-			return c.Resync, nil
+		if due.IsZero() || due.Sub(now) > retryAfter {
+			return retryAfter, nil
 		}
 		return due.Sub(now), nil
 	}
-	return c.Resync, db.Update(ctx, store.Meta{Action: "CancelMigration", Actor: "control"}, func(tx *store.Tx) error {
+	return retryAfter, db.Update(ctx, store.Meta{Action: "CancelMigration", Actor: "control"}, func(tx *store.Tx) error {
 		b := store.Boots.Get(tx, id)
 		if b == nil {
 			return nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -35,10 +36,10 @@ func TestNetworksLive(t *testing.T) {
 				store.Peerings.Put(tx, &model.Peering{ID: "pcx-1", Owned: owned, Requester: side, Accepter: side, State: model.PeeringPending, Expires: tx.Now().Add(lifecycle.PeeringWaits)}),
 			)
 		})
-		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Resync: 30 * time.Second, Ensure: func(*store.Tx) error { return nil }}
+		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
-		wg.Go(func() { c.Run(ctx) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
 		defer wg.Wait()
 		defer cancel()
 		want := func(host, state string) {

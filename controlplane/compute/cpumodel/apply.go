@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -57,7 +57,7 @@ func Apply(tx *store.Tx) error {
 // Loop keeps the hosts' CPU models up to date.
 func Loop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "CPU model", Keys: reconcile.One, Hint: hint, Rarely: 60,
+		Name: "CPU model", Keys: reconcile.One, Hint: hint, Interval: time.Minute,
 		Do: func(ctx context.Context, db store.DB, _ string, _ time.Time) (time.Duration, error) {
 			if len(outdated(db.Stale())) == 0 {
 				return 0, nil

@@ -21,6 +21,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -378,35 +379,36 @@ func (s *session) committed(r lifecycle.BootReport) (time.Time, bool) {
 	return at, ok
 }
 
-// Watch marks hosts as down when their leases expire and as up when they are renewed, until ctx ends. Every host gets a
-// full lease from the moment that Watch starts.
-func (s *Server) Watch(ctx context.Context) {
-	begun := s.watch()
-	defer s.unwatch()
-	tick := time.NewTicker(max(s.Lease/10, 10*time.Millisecond))
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
+// LeaseLoop returns the leader's loop that marks hosts as down when their leases expire, and as up when they are renewed.
+// Every host gets a full lease from the start of the term.
+func (s *Server) LeaseLoop() reconcile.Loop {
+	var begun time.Time
+	pause := max(s.Lease/10, 10*time.Millisecond)
+
+	l := reconcile.Every("host leases", pause, pause, func(ctx context.Context) (err error) {
+		if time.Since(begun) < pause { // the first round comes after a pause too
+			return nil
 		}
 		for h := range store.Hosts.List(s.DB.Stale()) {
 			s.mu.Lock()
 			last := s.seen[h.ID]
 			s.mu.Unlock()
+
 			if last.Before(begun) {
 				last = begun
 			}
 			if up := time.Since(last) < s.Lease; up != h.Up {
-				s.mark(ctx, h.ID, up)
+				err = errors.Join(err, s.mark(ctx, h.ID, up))
 			}
 		}
-	}
+		return err
+	})
+	l.Begin, l.End = func() { begun = s.watch() }, s.unwatch
+	return l
 }
 
-func (s *Server) mark(ctx context.Context, host string, up bool) {
-	err := s.DB.Update(ctx, store.Meta{Action: "HostLease", Actor: s.Name}, func(tx *store.Tx) error {
+func (s *Server) mark(ctx context.Context, host string, up bool) error {
+	return s.DB.Update(ctx, store.Meta{Action: "HostLease", Actor: s.Name}, func(tx *store.Tx) error {
 		h := store.Hosts.Get(tx, host)
 		if h == nil || h.Up == up {
 			return nil
@@ -415,7 +417,4 @@ func (s *Server) mark(ctx context.Context, host string, up bool) {
 		row.Up, row.UpChanged = up, tx.Now()
 		return store.Hosts.Put(tx, &row)
 	})
-	if err != nil && ctx.Err() == nil {
-		s.Log.Error("cannot write a host's lease", "host_id", host, "err", err)
-	}
 }

@@ -21,6 +21,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -399,7 +400,7 @@ func TestCommand(t *testing.T) {
 func TestLease(t *testing.T) {
 	db := store.NewMemory()
 	s := &Server{DB: db, Log: slog.New(slog.DiscardHandler), Name: "s", Lease: 200 * time.Millisecond}
-	go s.Watch(t.Context())
+	go reconcile.Runner{DB: s.DB, Log: s.Log}.Run(t.Context(), s.LeaseLoop())
 	stream := open(t, dial(t, s))
 	up := func() bool { return store.Hosts.Get(db.Stale(), hostA).Up }
 	if !up() {

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -65,7 +66,7 @@ func TestFenced(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		done := make(chan struct{})
-		go func() { defer close(done); s.Watch(ctx) }()
+		go func() { defer close(done); reconcile.Runner{DB: s.DB, Log: s.Log}.Run(ctx, s.LeaseLoop()) }()
 		time.Sleep(29 * time.Second)
 		if s.Fenced(hostA) {
 			t.Fatal("before lease and margin have run out since the watch began")

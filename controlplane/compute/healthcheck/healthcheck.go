@@ -14,9 +14,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // refreshEvery is how often an unchanged result is written again, so that its time shows that the check still runs.
@@ -41,9 +42,9 @@ type progress struct {
 // Loop returns the control loop.
 func (c *Checker) Loop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "health check", Keys: keys, Do: c.reconcile, Hint: hint, Rarely: 60, Workers: 256,
+		Name: "health check", Keys: keys, Do: c.reconcile, Hint: hint, Interval: time.Minute, Workers: 256,
 		Account: store.DNSHealthChecks.Account, Timeout: 30 * time.Second,
-		Backoff: [2]time.Duration{time.Second, 10 * time.Second},
+		Backoff: backoff.Between(time.Second, 10*time.Second),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // A host on which launches fail remains the emptiest host, and would therefore receive every launch. After failingFrom
@@ -36,7 +37,7 @@ func blame(tx *store.Tx, host string, why model.Reason) error {
 	next := *h
 	next.Failing = model.Failing{Launches: h.Failing.Launches + 1, Why: why}
 	if more := next.Failing.Launches - failingFrom; more >= 0 {
-		pause := min(failingFirst<<min(more, 10), failingMost)
+		pause := backoff.Between(failingFirst, failingMost).After(more + 1)
 		next.Failing.Until = tx.Now().Add(pause)
 	}
 	return store.Hosts.Put(tx, &next)

@@ -10,6 +10,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // If a guest ends although its instance should be running, the instance is restarted. The transaction that records the
@@ -62,7 +63,7 @@ func again(tx *store.Tx, i *model.Instance, before, b *model.Boot) (next model.R
 	if h := store.Hosts.Get(tx, b.Host); next.Count > startsWithoutFile && h != nil && h.Storage == "" && lacksFile(tx, i.ID) {
 		return next, false
 	}
-	next.After = now.Add(min(firstPause<<(next.Count-1), longestPause))
+	next.After = now.Add(backoff.Between(firstPause, longestPause).After(next.Count))
 	return next, next.Count <= crashesInRow && tx.Knows(schema.BootRetries) // earlier schemas cannot count the crashes
 }
 

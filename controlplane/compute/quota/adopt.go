@@ -5,7 +5,7 @@ import (
 	"iter"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -13,7 +13,7 @@ import (
 // AdoptLoop puts the quotas of a new release in force for existing accounts, once the upgrade is finished.
 func AdoptLoop(limits *Limits, regions []string) reconcile.Loop {
 	return reconcile.Loop{
-		Name: "new-quotas", Rarely: 10,
+		Name: "new-quotas", Interval: 10 * time.Second,
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
 				for a := range store.Accounts.List(v) {

@@ -10,10 +10,11 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Moves are kept for a week. Beyond keepMoves, they are kept only until no instance rests because of them.
@@ -27,15 +28,15 @@ const (
 func (r *Rebalancer) Loops() []reconcile.Loop {
 	return []reconcile.Loop{
 		{
-			Name: "rebalancing", Keys: reconcile.One, Do: r.round, Rarely: 3600, Timeout: 2 * time.Minute,
-			Backoff: [2]time.Duration{5 * time.Second, time.Minute},
+			Name: "rebalancing", Keys: reconcile.One, Do: r.round, Interval: time.Hour, Timeout: 2 * time.Minute,
+			Backoff: backoff.Between(5*time.Second, time.Minute),
 			Hint: func(_ store.View, w store.Write, hint func(string)) {
 				if _, _, ok := store.RebalanceSettings.In(w); ok {
 					hint("all")
 				}
 			},
 		},
-		{Name: "rebalancing outcome", Keys: openMoves, Do: recordOutcome, Hint: hintOutcome, Rarely: 60},
+		{Name: "rebalancing outcome", Keys: openMoves, Do: recordOutcome, Hint: hintOutcome, Interval: time.Minute},
 	}
 }
 

@@ -13,12 +13,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -90,7 +91,7 @@ type Hosts interface {
 // Loop empties the hosts that are retiring.
 func Loop(hosts Hosts, policy scheduler.Policy) reconcile.Loop {
 	return reconcile.Loop{
-		Name: "retirement", Keys: retiring, Workers: 4, Timeout: 7 * 24 * time.Hour, Backoff: [2]time.Duration{time.Second, 30 * time.Second},
+		Name: "retirement", Keys: retiring, Workers: 4, Timeout: 7 * 24 * time.Hour, Backoff: backoff.Between(time.Second, 30*time.Second),
 		Do: func(ctx context.Context, db store.DB, id string, _ time.Time) (time.Duration, error) {
 			return 0, (&step{db, hosts, policy, id}).run(ctx)
 		},

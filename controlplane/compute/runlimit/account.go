@@ -8,12 +8,13 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // The ranges of the limits. An idle period needs several samples, and samples are aggregated after two weeks.
 const (
-	minRunTime, maxRunTime = time.Minute, 3650 * day
-	minIdle, maxIdle       = 10 * time.Minute, 7 * day
+	minRunTime, maxRunTime = time.Minute, 3650 * units.Day
+	minIdle, maxIdle       = 10 * time.Minute, 7 * units.Day
 )
 
 // OfAccount returns the operator's limits on an account. The durations are zero if there are none.
@@ -28,10 +29,10 @@ func OfAccount(r store.Reader, account string) model.RunLimit {
 func Check(runTime, idle time.Duration) error {
 	if runTime != 0 && (runTime < minRunTime || runTime > maxRunTime) {
 		return apierr.New("InvalidParameterValue", "the maximum run time must be from %s to %s",
-			FormatDuration(minRunTime), FormatDuration(maxRunTime))
+			units.FormatDuration(minRunTime), units.FormatDuration(maxRunTime))
 	}
 	if idle != 0 && (idle < minIdle || idle > maxIdle) {
-		return apierr.New("InvalidParameterValue", "the idle time must be from %s to %s", FormatDuration(minIdle), FormatDuration(maxIdle))
+		return apierr.New("InvalidParameterValue", "the idle time must be from %s to %s", units.FormatDuration(minIdle), units.FormatDuration(maxIdle))
 	}
 	return nil
 }

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/activity"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -19,7 +19,7 @@ import (
 // Loop returns the control loop that enforces the limits. Its keys are the instances that have a limit. It keeps nothing in
 // memory, so a new leader continues where the old one stopped. If metrics is nil, no instance is idle.
 func Loop(metrics metric.Reader) reconcile.Loop {
-	return reconcile.Loop{Name: "run limit", Keys: limited, Hint: hint, Do: enforcer{metrics}.do, Rarely: 600, Workers: 4,
+	return reconcile.Loop{Name: "run limit", Keys: limited, Hint: hint, Do: enforcer{metrics}.do, Interval: 10 * time.Minute, Workers: 4,
 		Account: store.Instances.Account}
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -40,11 +41,8 @@ func quiet(string, string, time.Time) float64 { return 1 }
 func (c *cloud) lead() {
 	var ctx context.Context
 	ctx, c.resign = context.WithCancel(c.t.Context())
-	loops := &control.Control{
-		DB: c.DB, Log: slog.New(slog.DiscardHandler), Resync: time.Minute, Services: c.Env.Loops(),
-		Ensure: func(*store.Tx) error { return nil },
-	}
-	go loops.Run(ctx)
+	core := &control.Control{DB: c.DB, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
+	go reconcile.Runner{DB: c.DB, Log: core.Log}.Run(ctx, append(core.Loops(), c.Env.Loops()...)...)
 	synctest.Wait()
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // An ending says how and why a limit ends an instance.
@@ -34,7 +35,7 @@ func rulesOf(i *model.Instance, account model.RunLimit) (r rules) {
 	}
 	idle := func(d time.Duration, e ending, setBy string) {
 		if running && d > 0 && (r.idle == 0 || d < r.idle) {
-			e.reason = model.ReasonFor("Client.InstanceIdle", "The instance was idle for "+FormatDuration(d)+setBy)
+			e.reason = model.ReasonFor("Client.InstanceIdle", "The instance was idle for "+units.FormatDuration(d)+setBy)
 			r.idle, r.onIdle = d, e
 		}
 	}
@@ -45,11 +46,11 @@ func rulesOf(i *model.Instance, account model.RunLimit) (r rules) {
 			expire(own.ExpiresAt, e, "The instance expired at "+own.ExpiresAt.Format(time.RFC3339)+byTag(model.TagExpiresAt))
 		}
 		if running && own.MaxRunTime > 0 {
-			expire(i.LaunchTime.Add(own.MaxRunTime), e, ranFor+FormatDuration(own.MaxRunTime)+byTag(model.TagMaxRunTime))
+			expire(i.LaunchTime.Add(own.MaxRunTime), e, ranFor+units.FormatDuration(own.MaxRunTime)+byTag(model.TagMaxRunTime))
 		}
 	}
 	if running && account.MaxRunTime > 0 {
-		expire(i.LaunchTime.Add(account.MaxRunTime), ending{operator: true}, ranFor+FormatDuration(account.MaxRunTime)+byOperator)
+		expire(i.LaunchTime.Add(account.MaxRunTime), ending{operator: true}, ranFor+units.FormatDuration(account.MaxRunTime)+byOperator)
 	}
 	idle(account.IdleStop, ending{operator: true}, byOperator)
 	if !i.NoAPIStop {

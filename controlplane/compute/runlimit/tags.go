@@ -7,6 +7,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // Limits are what an instance's tags ask for. A zero value is no limit.
@@ -32,7 +33,7 @@ func FromTags(tags model.Tags) (l Limits, err error) {
 	duration := func(key string, least, most time.Duration) time.Duration {
 		d, invalid := ParseDuration(tags[key])
 		if invalid != nil || d != 0 && (d < least || d > most) {
-			refuse(key, "a duration from "+FormatDuration(least)+" to "+FormatDuration(most)+", such as 30m or 8h")
+			refuse(key, "a duration from "+units.FormatDuration(least)+" to "+units.FormatDuration(most)+", such as 30m or 8h")
 			return 0
 		}
 		return d

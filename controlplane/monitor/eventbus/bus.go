@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"sync"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/cron"
@@ -29,50 +29,44 @@ type Bus struct {
 
 const batch = 256
 
-// Run works until ctx ends. Matching and delivering run side by side, so that neither waits for the other.
-func (b *Bus) Run(ctx context.Context) {
-	defer b.DB.failures.reset() // the next leader continues the deliveries
-	var delivering sync.WaitGroup
-	defer delivering.Wait()
-	delivering.Go(func() {
-		b.repeat(ctx, b.DB.deliverable, func() bool {
+// Loops returns the leader's loops of events. Matching and delivering run side by side, so that neither waits for the other.
+func (b *Bus) Loops() []reconcile.Loop {
+	matching := reconcile.Loop{
+		Name: "events", Keys: reconcile.One, Wake: b.DB.wake, Interval: b.Every, Timeout: reconcile.NoTimeout,
+		Do: func(ctx context.Context, _ store.DB, _ string, _ time.Time) (_ time.Duration, err error) {
+			for more := true; more && err == nil && ctx.Err() == nil; {
+				more, err = b.process(ctx)
+			}
+			return 0, err
+		},
+	}
+
+	delivering := reconcile.Loop{
+		Name: "event deliveries", Keys: reconcile.One, Wake: b.DB.deliverable, Interval: b.Every, Timeout: reconcile.NoTimeout,
+		Do: func(ctx context.Context, _ store.DB, _ string, _ time.Time) (time.Duration, error) {
 			began := time.Now()
 			b.startDeliveries(ctx)
 			time.Sleep(4 * time.Since(began)) // a search through many queues must not take a whole processor
-			return false
-		})
-		b.dispatch.running.Wait()
-	})
-	b.repeat(ctx, b.DB.wake, func() bool { return b.process(ctx) })
-}
-
-// repeat calls work while it has more to do, and again after each wake or tick.
-func (b *Bus) repeat(ctx context.Context, wake <-chan struct{}, work func() (more bool)) {
-	t := time.NewTicker(b.Every)
-	defer t.Stop()
-	for {
-		for work() && ctx.Err() == nil {
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-t.C:
-		case <-wake:
-		}
+			return 0, nil
+		},
+		End: func() {
+			b.dispatch.running.Wait()
+			b.DB.failures.reset() // the next leader continues the deliveries
+		},
 	}
+	return []reconcile.Loop{matching, delivering}
 }
 
 // process turns schedules and events into deliveries, and reports whether there may be more.
-func (b *Bus) process(ctx context.Context) (more bool) {
+func (b *Bus) process(ctx context.Context) (more bool, _ error) {
 	for _, step := range []func(context.Context, store.View) (bool, error){b.seal, b.schedules, b.match} {
 		again, err := step(ctx, b.DB.Stale())
 		if err != nil {
-			b.report(ctx, err)
-			return false
+			return false, err
 		}
 		more = more || again
 	}
-	return more
+	return more, nil
 }
 
 func (b *Bus) report(ctx context.Context, err error) {

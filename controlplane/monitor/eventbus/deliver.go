@@ -10,6 +10,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -169,6 +170,6 @@ func (b *Bus) settle(tx *store.Tx, d *model.Delivery, failed error) error {
 		b.Log.Warn("a delivery failed and will be retried; `mica events` shows its last error",
 			"account", d.Account, "rule", d.Rule, "delivery", d.ID, "err", failed)
 	}
-	next.Next = tx.Now().Add(min(time.Second<<min(next.Tries-1, 10), maxPause))
+	next.Next = tx.Now().Add(backoff.Between(time.Second, maxPause).After(next.Tries))
 	return store.Deliveries.Put(tx, &next)
 }

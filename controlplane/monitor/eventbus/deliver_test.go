@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -58,7 +59,8 @@ func TestSilentTargetsDelayOnlyThemselves(t *testing.T) {
 	go func() {
 		defer close(stopped)
 		targets := &Targets{Reach: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}
-		(&Bus{DB: db, Targets: targets, Log: slog.New(slog.DiscardHandler), Every: time.Hour}).Run(ctx)
+		b := &Bus{DB: db, Targets: targets, Log: slog.New(slog.DiscardHandler), Every: time.Hour}
+		reconcile.Runner{DB: db, Log: b.Log}.Run(ctx, b.Loops()...)
 	}()
 	defer func() {
 		stop()

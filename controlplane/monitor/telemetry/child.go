@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/child"
 )
 
 // A child that exceeds one of these limits is killed.
@@ -27,9 +29,9 @@ const (
 // errChildGone says that a child ended before it answered. The request may or may not have been carried out.
 var errChildGone = errors.New("the engine process exited")
 
-// child is the server's connection to a process that serves an engine.
-type child struct {
-	*process
+// connection is the server's connection to a process that serves an engine.
+type connection struct {
+	*child.Worker
 	conn     net.Conn
 	ready    chan struct{}         // closed when the engine is open
 	gone     chan struct{}         // closed when no more replies can come
@@ -43,7 +45,7 @@ type child struct {
 	waiting sync.Map // chan reply by request ID
 }
 
-func startChild(log *slog.Logger, name, dir, journalDir string) (*child, error) {
+func startChild(log *slog.Logger, name, dir, journalDir string) (*connection, error) {
 	fds, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
@@ -59,8 +61,8 @@ func startChild(log *slog.Logger, name, dir, journalDir string) (*child, error) 
 	if err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}
-	c := &child{
-		process: p, conn: conn, out: gob.NewEncoder(conn),
+	c := &connection{
+		Worker: p, conn: conn, out: gob.NewEncoder(conn),
 		ready: make(chan struct{}), gone: make(chan struct{}), watchdog: time.NewTicker(heartbeatEvery),
 	}
 	go c.receive()
@@ -69,7 +71,7 @@ func startChild(log *slog.Logger, name, dir, journalDir string) (*child, error) 
 }
 
 // receive passes replies to their callers until the connection ends.
-func (c *child) receive() {
+func (c *connection) receive() {
 	defer close(c.gone)
 	defer c.conn.Close()
 	for in := gob.NewDecoder(bufio.NewReader(c.conn)); ; {
@@ -87,11 +89,11 @@ func (c *child) receive() {
 }
 
 // watch kills a child that has gone silent. It counts ticks and not time, so that a pause of the whole machine is harmless.
-func (c *child) watch() {
+func (c *connection) watch() {
 	defer c.watchdog.Stop()
 	for c.missed.Add(1) <= maxMissedHeartbeats {
 		select {
-		case <-c.exited:
+		case <-c.Exited:
 			return
 		case <-c.watchdog.C:
 		}
@@ -100,34 +102,34 @@ func (c *child) watch() {
 }
 
 // kill ends the process. Callers are released at once, even if the process is stuck in the kernel.
-func (c *child) kill(why error) {
+func (c *connection) kill(why error) {
 	c.killed.CompareAndSwap(nil, &why)
 	_ = c.Kill()       // it may have exited already
 	_ = c.conn.Close() // receive may have closed it already
 }
 
 // wait returns why the process exited, or nil if it closed its engine.
-func (c *child) wait() error {
+func (c *connection) wait() error {
 	select {
-	case <-c.exited:
+	case <-c.Exited:
 	case <-time.After(closeLimit):
 		c.kill(fmt.Errorf("it did not exit within %v", closeLimit))
 		return fmt.Errorf("killed the process because %w", *c.killed.Load())
 	}
-	if why := c.killed.Load(); why != nil && c.err != nil {
+	if why := c.killed.Load(); why != nil && c.Err != nil {
 		return fmt.Errorf("killed the process because %w", *why)
 	}
-	return c.err
+	return c.Err
 }
 
 // close makes the engine write everything to disk and exit.
-func (c *child) close() error {
+func (c *connection) close() error {
 	go c.send(&request{Op: opClose})
 	return c.wait()
 }
 
 // ended reports whether the connection has ended. The next child starts only after that.
-func (c *child) ended() bool {
+func (c *connection) ended() bool {
 	select {
 	case <-c.gone:
 		return true
@@ -136,14 +138,14 @@ func (c *child) ended() bool {
 	}
 }
 
-func (c *child) send(q *request) {
+func (c *connection) send(q *request) {
 	c.sending.Lock()
 	defer c.sending.Unlock()
 	_ = c.out.Encode(q) // if the connection is broken, receive closes gone
 }
 
 // call sends a request and waits for its reply.
-func (c *child) call(ctx context.Context, q request) (reply, error) {
+func (c *connection) call(ctx context.Context, q request) (reply, error) {
 	q.ID = idFirstRequest + c.calls.Add(1)
 	answer := make(chan reply, 1)
 	c.waiting.Store(q.ID, answer)

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // lockWait is how long the child of a killed server may take to release its lock.
@@ -52,10 +53,8 @@ func (f *folder) lock(ctx context.Context) (unlock func(), err error) {
 				_ = file.Close()
 			}, nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			return nil, errors.Join(fmt.Errorf("another process has locked %s: %w", file.Name(), err), file.Close())
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }

@@ -175,7 +175,7 @@ func (m *Mirror) rewind(everything bool) {
 
 // write gives a batch to its engine. It returns the child that has the batch, or nil for an empty batch. again says that
 // part of the batch may be stored already.
-func (m *Mirror) write(b batch, encoded []byte, again bool) (*child, error) {
+func (m *Mirror) write(b batch, encoded []byte, again bool) (*connection, error) {
 	engine, windows := b.place()
 	if len(windows) == 0 {
 		return nil, nil

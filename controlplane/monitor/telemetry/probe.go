@@ -69,20 +69,20 @@ func (f *folder) probe(ctx context.Context, s sample) (reason string, err error)
 		return "", err
 	}
 	select {
-	case <-p.exited:
+	case <-p.Exited:
 	case <-ctx.Done():
 		_ = p.Kill() // it may have exited already
 		select {
-		case <-p.exited:
+		case <-p.Exited:
 		case <-time.After(lockWait): // it is stuck in the kernel
 		}
 		return "", ctx.Err()
 	}
-	if c, ok := errors.AsType[*crash](p.err); ok {
+	if c, ok := errors.AsType[*crash](p.Err); ok {
 		reason = strings.ReplaceAll(c.cause, f.scratch()+"/", "")
 		return strings.ToValidUTF8(reason[:min(len(reason), maxReason)], "?"), nil
 	}
-	return "", errors.Join(p.err, unsure)
+	return "", errors.Join(p.Err, unsure)
 }
 
 // link fills the scratch folder with a sample, and returns the sample's size.

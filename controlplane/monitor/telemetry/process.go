@@ -9,10 +9,10 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
-	"syscall"
+
+	"github.com/micacloud/mica/internal/child"
 )
 
 // maxCause bounds how many bytes of a child's last messages are kept.
@@ -30,46 +30,19 @@ type crash struct{ cause string }
 
 func (c *crash) Error() string { return c.cause }
 
-// process is a running child.
-type process struct {
-	*os.Process
-	exited chan struct{}
-	err    error // why it exited; valid once exited is closed
-}
-
-// startProcess runs this program as a child. The files become its descriptors from 3 on, and its warnings go to log.
-func startProcess(log *slog.Logger, args []string, files ...*os.File) (*process, error) {
-	cmd := &exec.Cmd{
-		Path:        "/proc/self/exe", // after an upgrade, the file on disk is another version
-		Args:        append([]string{childName}, args...),
-		Env:         []string{},
-		ExtraFiles:  files,
-		SysProcAttr: &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true},
-	}
-	for _, v := range os.Environ() {
-		if strings.HasPrefix(v, "GO") { // the runtime's settings, but not the server's secrets
-			cmd.Env = append(cmd.Env, v)
-		}
-	}
+// startProcess runs this program as a worker. The files become its descriptors from 3 on, and its warnings go to log.
+func startProcess(log *slog.Logger, args []string, files ...*os.File) (*child.Worker, error) {
+	cmd := child.Self(childName, args)
+	cmd.ExtraFiles = files
 	stderr, err := cmd.StderrPipe()
 	if err != nil {
 		return nil, err
 	}
-	p, started := &process{exited: make(chan struct{})}, make(chan error)
-	go func() {
-		// The kernel sends Pdeathsig when the starting thread ends, so that thread must outlive the child.
-		runtime.LockOSThread()
-		defer runtime.UnlockOSThread()
-		err := cmd.Start()
-		p.Process = cmd.Process
-		if started <- err; err != nil {
-			return
-		}
+
+	return child.StartWorker(cmd, func() error {
 		cause := readStderr(stderr, log)
-		p.err = exitError(cmd.Wait(), cause)
-		close(p.exited)
-	}()
-	return p, <-started
+		return exitError(cmd.Wait(), cause)
+	})
 }
 
 // readStderr logs a child's warnings until it exits, and returns its fatal messages without the stack traces.

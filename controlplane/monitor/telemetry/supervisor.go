@@ -7,6 +7,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -36,7 +38,7 @@ type supervisor struct {
 
 	mu        sync.Mutex
 	started   bool
-	child     *child        // nil while the engine is unavailable
+	child     *connection   // nil while the engine is unavailable
 	since     time.Time     // when child last changed
 	failure   error         // why the engine cannot start
 	changed   chan struct{} // closed when child or failure changes
@@ -67,13 +69,13 @@ func (s *supervisor) read(ctx context.Context, q request) (reply, error) {
 }
 
 // write stores a batch, and returns the child that now has it in memory.
-func (s *supervisor) write(batch []byte, again bool) (*child, error) {
+func (s *supervisor) write(batch []byte, again bool) (*connection, error) {
 	_, c, err := s.call(context.Background(), request{Op: opWrite, Batch: batch, Again: again})
 	return c, err
 }
 
 // call sends a request to the engine. If the child fails, it repeats the request with the next child.
-func (s *supervisor) call(ctx context.Context, q request) (r reply, c *child, err error) {
+func (s *supervisor) call(ctx context.Context, q request) (r reply, c *connection, err error) {
 	for range maxAttempts {
 		if c, err = s.await(ctx, c, q.Op == opWrite); err != nil {
 			return reply{}, nil, err
@@ -92,7 +94,7 @@ func (s *supervisor) unavailable(why error) error {
 }
 
 // await returns a child that is ready, other than the one that has just failed.
-func (s *supervisor) await(ctx context.Context, failed *child, writing bool) (*child, error) {
+func (s *supervisor) await(ctx context.Context, failed *connection, writing bool) (*connection, error) {
 	for {
 		s.mu.Lock()
 		s.startLocked()
@@ -123,7 +125,7 @@ func (s *supervisor) await(ctx context.Context, failed *child, writing bool) (*c
 }
 
 // distrust asks for a restart and an inspection after a read error. It returns false if there will be none.
-func (s *supervisor) distrust(c *child, err error) bool {
+func (s *supervisor) distrust(c *connection, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.child != c {
@@ -156,7 +158,7 @@ func (s *supervisor) startReplay() {
 }
 
 // publish tells callers about a new child, or that there is none.
-func (s *supervisor) publish(c *child, failure error) {
+func (s *supervisor) publish(c *connection, failure error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if c != s.child {
@@ -214,10 +216,8 @@ func (s *supervisor) run() {
 		if s.reportFailure(err); !opened {
 			s.publish(nil, err)
 		}
-		select {
-		case <-s.ctx.Done():
+		if !backoff.Sleep(s.ctx, backoff.Between(50*time.Millisecond, maxPause).After(failures)) {
 			return
-		case <-time.After(min(25*time.Millisecond<<min(failures, 10), maxPause)):
 		}
 	}
 }
@@ -276,7 +276,7 @@ func (s *supervisor) runChild(failures int) (opened bool, err error) {
 }
 
 // open repairs the folder's layout, starts a child and waits until it is ready.
-func (s *supervisor) open() (*child, error) {
+func (s *supervisor) open() (*connection, error) {
 	if err := s.checkLayout(s.ctx); err != nil {
 		return nil, err
 	}

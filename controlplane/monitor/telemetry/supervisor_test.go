@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 }
 
 // child returns the running child of the store's first engine.
-func (s testStore) child(t *testing.T) *child {
+func (s testStore) child(t *testing.T) *connection {
 	t.Helper()
 	c, err := s.engines[0].await(t.Context(), nil, false)
 	must(t, err)

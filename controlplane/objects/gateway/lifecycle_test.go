@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 )
 
 func (c client) expireAfter(days int) { c.runLoop("bucket-lifecycle", days) }

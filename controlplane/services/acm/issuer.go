@@ -9,9 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Config names the CA that issues requested certificates.
@@ -44,7 +45,7 @@ type issuer struct {
 
 func (s *issuer) loop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "certificate", Keys: requests, Do: s.reconcile, Hint: hintRequests, Rarely: 60, Workers: 4,
+		Name: "certificate", Keys: requests, Do: s.reconcile, Hint: hintRequests, Interval: time.Minute, Workers: 4,
 		Account: store.CertificateRequests.Account, Timeout: orderTimeout + time.Minute,
 	}
 }
@@ -95,7 +96,7 @@ func (s *issuer) reconcile(ctx context.Context, db store.DB, id string, now time
 	}
 	// The attempt is recorded first, so that a server that keeps crashing does not flood the CA.
 	err := change(ctx, db, "OrderCertificate", id, func(tx *store.Tx, req *model.CertificateRequest) error {
-		req.Due = now.Add(min(firstPause<<min(req.Attempts, 8), longestPause))
+		req.Due = now.Add(backoff.Between(firstPause, longestPause).After(req.Attempts + 1))
 		req.Attempts++
 		return removeChallenges(tx, id)
 	})

@@ -15,11 +15,11 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/nameserver"
 	ns "github.com/micacloud/mica/controlplane/compute/nameserver/nameservertest"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/acm"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/test/testkit"
 )

@@ -11,9 +11,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -32,10 +32,10 @@ func New(env *kit.Env) kit.Service {
 		API: autoscaling.Service, Register: a.register, Gauges: Gauges, Findings: a.findings,
 		Tags: groupTags, TagIndex: tagIndex, TagKey: "autoscaling:ResourceTag", UnsetKeys: unsetKeys,
 		Loops: []reconcile.Loop{
-			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Rarely: 60, Timeout: time.Minute, Workers: 4,
+			{Name: "scaling group", Keys: groups.Keys, Do: groups.Do, Hint: groups.Hint, Interval: time.Minute, Timeout: time.Minute, Workers: 4,
 				Account: store.ScalingGroups.Account},
-			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Rarely: 600, Timeout: time.Minute},
-			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Rarely: 600, Timeout: time.Minute},
+			{Name: "scaling forecast", Keys: forecasts.Keys, Do: forecasts.Do, Hint: forecasts.Hint, Interval: 10 * time.Minute, Timeout: time.Minute},
+			{Name: "scaling activities", Keys: reconcile.One, Do: groups.Prune, Interval: 10 * time.Minute, Timeout: time.Minute},
 		},
 	}
 }

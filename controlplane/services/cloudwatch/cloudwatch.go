@@ -2,10 +2,12 @@
 package cloudwatch
 
 import (
+	"time"
+
 	"github.com/micacloud/mica/controlplane/api/wire/gen/cloudwatch"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -18,7 +20,7 @@ func New(env *kit.Env) kit.Service {
 	alarms := &alarm.Evaluator{Metrics: env.Metrics, Actions: env.Alarms}
 	return kit.Service{
 		API: cloudwatch.Service, Register: a.register, Tags: tagsOf, TagIndex: tagIndex, UnsetKeys: unsetKeys, Findings: a.findings,
-		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Rarely: 3600, Workers: 4,
+		Loops: []reconcile.Loop{{Name: "alarm", Keys: alarms.Keys, Do: alarms.Do, Hint: alarms.Hint, Interval: time.Hour, Workers: 4,
 			Account: store.Alarms.Account}},
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/dlm"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
@@ -27,7 +27,7 @@ func New(env *kit.Env) kit.Service {
 	policies := &Runner{Env: env}
 	return kit.Service{
 		API: dlm.Service, Register: api{env}.register, Tags: taggable.Of, TagIndex: tagIndex, Findings: policies.findings,
-		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Rarely: 60, Timeout: time.Minute}},
+		Loops: []reconcile.Loop{{Name: "lifecycle policy", Keys: policies.Keys, Do: policies.Do, Hint: policies.Hint, Interval: time.Minute, Timeout: time.Minute}},
 	}
 }
 

@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/wire"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/compute/scheduler"
 	"github.com/micacloud/mica/controlplane/services/ec2/internal/resource"
 	"github.com/micacloud/mica/controlplane/services/ec2/vpc"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/catalog"
 )
@@ -89,7 +89,7 @@ func With(deps Deps) func(*kit.Env) kit.Service {
 			Tags: resourceTags, TagIndex: tagIndex, TagKey: "ec2:ResourceTag",
 			Findings: a.findings, UnsetKeys: unsetKeys,
 			Loops: []reconcile.Loop{
-				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Rarely: 600, Timeout: time.Minute, Workers: 2, Account: marketAccount},
+				{Name: "market", Keys: market.Keys, Do: market.Do, Hint: market.Hint, Interval: 10 * time.Minute, Timeout: time.Minute, Workers: 2, Account: marketAccount},
 				runlimit.Loop(env.Metrics),
 			},
 		}

@@ -187,9 +187,9 @@ func fleetState(r store.Reader, f *model.Fleet) string {
 func toFleet(r store.Reader, f *model.Fleet) *gen.FleetData {
 	out, in, members := unpacked[gen.FleetData](f.Request), requestOf(f), living(r, f)
 	out.FleetId, out.CreateTime, out.FleetState, out.Tags = &f.ID, &f.Created, new(fleetState(r, f)), resource.TagsOrEmpty(f.Tags)
-	out.FulfilledOnDemandCapacity, out.FulfilledCapacity = new(units(members, false)), new(units(members, false)+units(members, true))
+	out.FulfilledOnDemandCapacity, out.FulfilledCapacity = new(capacityOf(members, false)), new(capacityOf(members, false)+capacityOf(members, true))
 	switch {
-	case units(f.Members, false) >= fleetTarget(in, false) && units(f.Members, true) >= fleetTarget(in, true):
+	case capacityOf(f.Members, false) >= fleetTarget(in, false) && capacityOf(f.Members, true) >= fleetTarget(in, true):
 		out.ActivityStatus = new("fulfilled")
 	case f.Failure.Code != "":
 		out.ActivityStatus, out.Errors = new("error"), []*gen.DescribeFleetError{{ErrorCode: &f.Failure.Code, ErrorMessage: &f.Failure.Message}}

@@ -97,7 +97,7 @@ func fleetTarget(in *gen.CreateFleetRequest, spot bool) float64 {
 	return float64(named[spot])
 }
 
-func units(of []model.FleetMember, spot bool) (n float64) {
+func capacityOf(of []model.FleetMember, spot bool) (n float64) {
 	for _, m := range of {
 		if m.Spot == spot {
 			n += m.Weight
@@ -120,7 +120,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 	tags, _ := resource.ParseTagSpecs(in.TagSpecifications, "fleet", "instance", "volume", "network-interface") // they were checked
 	f.Failure = model.Reason{}
 	for _, spot := range []bool{false, true} {
-		if units(f.Members, spot) >= fleetTarget(in, spot) {
+		if capacityOf(f.Members, spot) >= fleetTarget(in, spot) {
 			continue
 		}
 		if options == nil {
@@ -131,7 +131,7 @@ func (a *API) fillFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetReque
 		for n := range options {
 			costs[n] = a.fleetCost(c, f, options[n], strategy, spot)
 		}
-		for len(costs) > 0 && units(f.Members, spot) < fleetTarget(in, spot) {
+		for len(costs) > 0 && capacityOf(f.Members, spot) < fleetTarget(in, spot) {
 			n := slices.MinFunc(slices.Collect(maps.Keys(costs)), func(x, y int) int { return cmp.Or(cmp.Compare(costs[x], costs[y]), x-y) })
 			var place scheduler.Placement
 			l, err := a.fleetLaunch(c, options[n], spot)
@@ -175,7 +175,7 @@ func (a *API) fleetCost(c *action.Call, f *model.Fleet, o fleetOption, strategy 
 	case strings.HasSuffix(strategy, "prioritized"), err != nil:
 		return ptr.Or(o.Priority, math.MaxFloat64)
 	case strategy == "diversified":
-		return units(slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool {
+		return capacityOf(slices.DeleteFunc(slices.Clone(f.Members), func(m model.FleetMember) bool {
 			return m.Option != o.number || m.Type != ptr.Or(o.InstanceType, m.Type)
 		}), spot)
 	case !spot:
@@ -235,7 +235,7 @@ func (a *API) fillAsAuthor(c *action.Call, f *model.Fleet, in *gen.CreateFleetRe
 // minute counts until that is over, so that a broken image is not launched without a pause.
 func trimFleet(c *action.Call, f *model.Fleet, in *gen.CreateFleetRequest) error {
 	alive := living(c, f)
-	have := map[bool]float64{true: units(alive, true), false: units(alive, false)}
+	have := map[bool]float64{true: capacityOf(alive, true), false: capacityOf(alive, false)}
 	f.Members = slices.Clone(f.Members)
 	for n, m := range slices.Backward(f.Members) {
 		switch i := store.Instances.Get(c, m.Instance); {

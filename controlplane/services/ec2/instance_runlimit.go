@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/units"
 )
 
 // checkRunLimitTags validates the tags that make a new instance expire or stop when idle.
@@ -74,7 +75,7 @@ func runLimitAttributes(c *action.Call, names []string) (out []*gen.AccountAttri
 	add := func(name string, d time.Duration) {
 		values := []*gen.AccountAttributeValue{}
 		if d > 0 {
-			values = append(values, &gen.AccountAttributeValue{AttributeValue: new(runlimit.FormatDuration(d))})
+			values = append(values, &gen.AccountAttributeValue{AttributeValue: new(units.FormatDuration(d))})
 		}
 		if slices.Contains(names, name) {
 			out = append(out, &gen.AccountAttribute{AttributeName: &name, AttributeValues: values})

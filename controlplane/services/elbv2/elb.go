@@ -13,11 +13,12 @@ import (
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire"
 	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const service = "elasticloadbalancing"
@@ -31,7 +32,7 @@ func With(regions []ec2.Region, publicPool netip.Prefix) func(*kit.Env) kit.Serv
 		return kit.Service{
 			API: elb.Service, Register: func(r *kit.Registry) { register(r, nodes, env) },
 			Tags: tagsOf, TagIndex: tagIndex, TagKey: service + ":ResourceTag", UnsetKeys: unsetKeys,
-			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Rarely: 10, Backoff: [2]time.Duration{time.Second, time.Hour}}},
+			Loops: []reconcile.Loop{{Name: "load balancer", Keys: nodes.Keys, Do: nodes.Do, Interval: 10 * time.Second, Backoff: backoff.Between(time.Second, time.Hour)}},
 		}
 	}
 }

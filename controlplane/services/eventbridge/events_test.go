@@ -18,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -94,7 +95,7 @@ func TestByBoto(t *testing.T) {
 	defer stop()
 	b := &eventbus.Bus{DB: bus, Targets: targets, Log: slog.New(slog.DiscardHandler), Every: 10 * time.Millisecond}
 	done := make(chan struct{})
-	go func() { b.Run(ctx); close(done) }()
+	go func() { reconcile.Runner{DB: bus, Log: b.Log}.Run(ctx, b.Loops()...); close(done) }()
 	for ctx.Err() == nil {
 		changed := c.DB.Changed()
 		if v := c.DB.Stale(); len(slices.Collect(store.Events.List(v)))+len(slices.Collect(store.Deliveries.List(v))) == 0 {

@@ -8,9 +8,9 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -136,7 +136,7 @@ func resolvedARNs(e *model.Experiment, target string) []string {
 
 // expiryLoop deletes experiments after the retention period.
 var expiryLoop = reconcile.Loop{
-	Name: "experiment expiry", Rarely: 60,
+	Name: "experiment expiry", Interval: time.Minute,
 	Keys: func(v store.View) iter.Seq[string] {
 		return func(yield func(string) bool) {
 			for e := range store.ExperimentsByEnded.Prefix(v, "") {

@@ -11,8 +11,8 @@ import (
 	"reflect"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -30,7 +30,7 @@ const pollInterval = time.Second
 // runLoop advances the active experiments. All progress is in the state, so a new leader continues them.
 func (a *api) runLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "experiment", Do: a.advance, Rarely: 5, Workers: 4,
+		Name: "experiment", Do: a.advance, Interval: 5 * time.Second, Workers: 4,
 		Account: store.Experiments.Account, Timeout: time.Minute,
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
@@ -241,8 +242,8 @@ func (w *Writer) send(key string, g *model.LogGroup, webhook string) {
 		document := w.queues[key][0]
 		w.mu.Unlock()
 		err := w.Post(context.Background(), webhook, document)
-		for pause := time.Second; err != nil && !errors.Is(err, eventbus.ErrFinal) && pause < time.Minute; pause *= 2 {
-			time.Sleep(pause)
+		for failures := 1; err != nil && !errors.Is(err, eventbus.ErrFinal) && failures <= 6; failures++ {
+			time.Sleep(backoff.Between(time.Second, time.Minute).After(failures))
 			err = w.Post(context.Background(), webhook, document)
 		}
 		if err != nil {

@@ -8,11 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const day = 24 * time.Hour
@@ -20,8 +21,8 @@ const day = 24 * time.Hour
 // expiryLoop applies each bucket's lifecycle rules once an hour.
 func (a *API) expiryLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "bucket-lifecycle", Rarely: 3600, Workers: 2,
-		Account: store.Buckets.Account, Timeout: day, Backoff: [2]time.Duration{time.Minute, time.Hour},
+		Name: "bucket-lifecycle", Interval: time.Hour, Workers: 2,
+		Account: store.Buckets.Account, Timeout: day, Backoff: backoff.Between(time.Minute, time.Hour),
 		Keys: func(v store.View) iter.Seq[string] {
 			return func(yield func(string) bool) {
 				for b := range store.Buckets.List(v) {

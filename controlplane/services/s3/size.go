@@ -8,19 +8,20 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 // sizeLoop measures each bucket every four hours, for the usage ledger. A measurement visits every object.
 func (a *API) sizeLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "bucket-size", Do: a.measure, Rarely: 4 * 3600,
-		Account: store.Buckets.Account, Timeout: time.Hour, Backoff: [2]time.Duration{time.Minute, time.Hour},
+		Name: "bucket-size", Do: a.measure, Interval: 4 * time.Hour,
+		Account: store.Buckets.Account, Timeout: time.Hour, Backoff: backoff.Between(time.Minute, time.Hour),
 		Keys: func(v store.View) iter.Seq[string] {
 			names := map[string]bool{}
 			for b := range store.Buckets.List(v) {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )

@@ -6,8 +6,8 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire"
 	sm "github.com/micacloud/mica/controlplane/api/wire/gen/secretsmanager"
 	"github.com/micacloud/mica/controlplane/compute/quota"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 

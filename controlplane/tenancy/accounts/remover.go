@@ -10,9 +10,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/objects"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/failpoint"
@@ -36,7 +36,7 @@ type Remover struct {
 
 // Loop returns the control loop, whose keys are the accounts that are being deleted or reset.
 func (r *Remover) Loop() reconcile.Loop {
-	return reconcile.Loop{Name: "account removal", Keys: removing, Hint: hintAccount, Do: r.Step, Rarely: 600, Workers: 4, Timeout: time.Minute}
+	return reconcile.Loop{Name: "account removal", Keys: removing, Hint: hintAccount, Do: r.Step, Interval: 10 * time.Minute, Workers: 4, Timeout: time.Minute}
 }
 
 func removing(v store.View) iter.Seq[string] {

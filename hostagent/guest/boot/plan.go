@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -318,7 +319,7 @@ func prepare(want *agentpb.Boot, o Observed) []Step {
 	steps := o.reassign(want)
 	r, g := o.Record, o.Guest
 	if failed := r.Starts + r.Delays; failed > 0 && (g == nil || g.State == hypervisor.Ended) {
-		pause := o.Limits.Pause << min(failed-1, 4)
+		pause := backoff.Between(o.Limits.Pause, 16*o.Limits.Pause).After(failed)
 		if left := r.StartTried.Add(pause).Sub(o.Now); left > 0 { // hints of the failure itself come at once
 			steps = append(steps, Step{Op: OpWait, After: left, Why: "before starting it again"})
 		}

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Tick is how often the guardian looks. What runs longer than the lease by mistake, such
@@ -66,10 +68,8 @@ func (g *Guardian) Run(ctx context.Context) error {
 		if left := g.Folder.Until() - Now(); left > 0 {
 			wait = min(wait, left)
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, wait) {
 			return nil
-		case <-time.After(wait):
 		}
 	}
 }

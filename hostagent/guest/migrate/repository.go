@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -149,10 +150,8 @@ func (r *remoteBlobs) ask(ctx context.Context, in blobRequest) (response, []byte
 			return out, nil, fmt.Errorf("%w: connect to host %s at %s: %w", repository.ErrAbsent, r.at.Host, r.at.Address, err)
 		}
 
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Second) {
 			return out, nil, context.Cause(ctx)
-		case <-time.After(time.Second):
 		}
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
@@ -191,10 +192,8 @@ func waitForCPUTime(ctx context.Context, pid int, limit time.Duration) bool {
 		if time.Duration(used.Nano()) >= limit {
 			return true
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			return false
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }

@@ -12,8 +12,10 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 var _ hypervisor.Backuper = (*Driver)(nil)
@@ -326,10 +328,8 @@ func (d *Driver) abortBackup(ctx context.Context, dom golibvirt.Domain) error {
 		if running == nil || look != nil {
 			return look
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			err = ctx.Err()
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 	return err

@@ -13,7 +13,9 @@ import (
 
 	golibvirt "github.com/digitalocean/go-libvirt"
 	"github.com/digitalocean/go-libvirt/socket/dialers"
+
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // session is one connection to libvirtd. It ends once and is never mended: a call that
@@ -144,7 +146,7 @@ type supervisor struct {
 
 // run connects, watches and connects again until ctx ends.
 func (v *supervisor) run(ctx context.Context) {
-	for pause := v.opt.Backoff[0]; ctx.Err() == nil; pause = min(2*pause, v.opt.Backoff[1]) {
+	for failures := 1; ctx.Err() == nil; failures++ {
 		s, err := connect(ctx, v.opt.Sockets, v.opt.URI, v.opt.CallLimit)
 		if err == nil {
 			if err = v.onOpen(s); err != nil {
@@ -155,18 +157,17 @@ func (v *supervisor) run(ctx context.Context) {
 			v.log.Info("connected to libvirt", "uri", v.opt.URI)
 			v.sweepProfiles(ctx, s)
 			v.set(s, nil)
-			pause = v.opt.Backoff[0]
+			failures = 1
 			v.watch(ctx, s)
 			err = errors.New("the connection was lost")
 		}
 		v.set(nil, err)
+
+		pause := v.opt.Backoff.After(failures)
 		if ctx.Err() == nil {
 			v.log.Warn("no connection to libvirt", "err", err, "retry", pause)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
+		backoff.Sleep(ctx, pause)
 	}
 }
 

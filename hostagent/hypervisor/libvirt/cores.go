@@ -15,6 +15,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/guest/cpuset"
 )
 
@@ -347,10 +348,8 @@ func (d *Driver) followSetting(ctx context.Context) {
 			d.opt.Log.Warn("cannot move all guests to the shared CPUs yet; trying again", "err", err)
 			logged = true
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, repinEvery) {
 			return
-		case <-time.After(repinEvery):
 		}
 	}
 }

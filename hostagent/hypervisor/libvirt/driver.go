@@ -15,25 +15,27 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
+
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Options say where libvirtd is and how patient to be. Zero fields take the default.
 type Options struct {
-	Sockets    []string         // tried in this order; libvirtd's, then virtqemud's
-	URI        string           // qemu:///system
-	Prefix     string           // of domain names; mica
-	TPMs       string           // folder of libvirt's with the states of TPMs, by the domains' UUIDs; /var/lib/libvirt/swtpm
-	CallLimit  time.Duration    // for one call; 30 s
-	GuestLimit time.Duration    // for a call that a guest's QEMU answers; 10 s
-	StartLimit time.Duration    // for starting a guest; 3 min, as libvirt may first probe QEMU for one
-	Ping       time.Duration    // between questions whether libvirtd is alive; 10 s
-	Wait       time.Duration    // how long a call waits for a connection; 2 s
-	Backoff    [2]time.Duration // between connection attempts, first and longest; 100 ms, 5 s
-	Log        *slog.Logger     // slog.Default
-	Host       hypervisor.Host  // settings of all guests
-	Topology   topology.Host    // with its dedicated cores; zero leaves all guests unpinned
+	Sockets    []string        // tried in this order; libvirtd's, then virtqemud's
+	URI        string          // qemu:///system
+	Prefix     string          // of domain names; mica
+	TPMs       string          // folder of libvirt's with the states of TPMs, by the domains' UUIDs; /var/lib/libvirt/swtpm
+	CallLimit  time.Duration   // for one call; 30 s
+	GuestLimit time.Duration   // for a call that a guest's QEMU answers; 10 s
+	StartLimit time.Duration   // for starting a guest; 3 min, as libvirt may first probe QEMU for one
+	Ping       time.Duration   // between questions whether libvirtd is alive; 10 s
+	Wait       time.Duration   // how long a call waits for a connection; 2 s
+	Backoff    backoff.Policy  // between connection attempts, first and longest; 100 ms, 5 s
+	Log        *slog.Logger    // slog.Default
+	Host       hypervisor.Host // settings of all guests
+	Topology   topology.Host   // with its dedicated cores; zero leaves all guests unpinned
 }
 
 func (o Options) withDefaults() Options {
@@ -47,8 +49,8 @@ func (o Options) withDefaults() Options {
 	set(&o.StartLimit, 3*time.Minute)
 	set(&o.Ping, 10*time.Second)
 	set(&o.Wait, 2*time.Second)
-	set(&o.Backoff[0], 100*time.Millisecond)
-	set(&o.Backoff[1], 5*time.Second)
+	set(&o.Backoff.First, 100*time.Millisecond)
+	set(&o.Backoff.Longest, 5*time.Second)
 	if len(o.Sockets) == 0 {
 		o.Sockets = []string{"/run/libvirt/libvirt-sock", "/run/libvirt/virtqemud-sock"}
 	}

@@ -13,8 +13,10 @@ import (
 	"time"
 
 	golibvirt "github.com/digitalocean/go-libvirt"
-	"github.com/micacloud/mica/hostagent/hypervisor"
 	"libvirt.org/go/libvirtxml"
+
+	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // A saved guest is its definition, a zero byte, and QEMU's migration stream. libvirt's own save and restore do not fit:
@@ -135,10 +137,8 @@ func (d *Driver) migrated(ctx context.Context, instance string, dom golibvirt.Do
 		case m.Status == "failed" || m.Status == "cancelled":
 			return fmt.Errorf("QEMU's transfer %s: %s", m.Status, m.Error)
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 5*time.Millisecond) {
 			return ctx.Err()
-		case <-time.After(5 * time.Millisecond):
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -107,10 +108,7 @@ func (s *Server) serve(ctx context.Context, at site) error {
 		case ctx.Err() != nil:
 			return nil
 		case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE), errors.Is(err, syscall.ECONNABORTED):
-			select {
-			case <-ctx.Done():
-			case <-time.After(100 * time.Millisecond):
-			}
+			backoff.Sleep(ctx, 100*time.Millisecond)
 			continue
 		case err != nil:
 			return fmt.Errorf("accept API requests in %s: %w", at.name, err)

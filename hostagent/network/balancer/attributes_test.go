@@ -175,7 +175,7 @@ func TestAnomalyMitigation(t *testing.T) {
 	})
 	s.sick.Store("a", true)
 	weights := func() (out []string) {
-		stats, _ := haproxy{s.dir}.stats()
+		stats, _ := haproxyIn(s.dir).stats()
 		for _, target := range s.wanted.Load().Groups[0].Targets {
 			out = append(out, stats["gweb/"+target.Address]["uweight"])
 		}
@@ -185,7 +185,7 @@ func TestAnomalyMitigation(t *testing.T) {
 		s.answers("/fails")
 		return slices.Equal(weights(), []string{"10", "100", "100"})
 	})
-	stats, _ := haproxy{s.dir}.stats()
+	stats, _ := haproxyIn(s.dir).stats()
 	if got := mitigation(configure(s.wanted.Load(), nil), stats, stats); len(got) != 1 || !strings.HasSuffix(got[0], " weight 20") {
 		t.Errorf("after a period without failures: %q", got)
 	}

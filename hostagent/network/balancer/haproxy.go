@@ -1,13 +1,11 @@
 package balancer
 
 import (
-	"bytes"
 	"context"
 	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,17 +13,16 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/child"
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
 // Names in a node's folder, which is HAProxy's working directory.
 const (
 	configFile   = "haproxy.cfg"
-	pidFile      = "pid"
 	masterSocket = "master.sock"
-	jail         = "jail" // the root of workers
+	jail         = child.Jail // the root of workers
 	logSocket    = "log.sock"
 	maxLogLine   = 8192
 )
@@ -41,79 +38,43 @@ func Dir(runDir, eni string) string { return filepath.Join(runDir, "balancers", 
 
 // Sweep ends the nodes that are not to be kept, and removes their files.
 func Sweep(runDir string, keep func(eni string) bool) error {
-	entries, err := os.ReadDir(Dir(runDir, ""))
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
-	}
-	for _, e := range entries {
-		if dir := Dir(runDir, e.Name()); !keep(e.Name()) {
-			haproxy{dir}.stop()
-			err = errors.Join(err, os.RemoveAll(dir))
-		}
-	}
-	return err
+	return child.Sweep(Dir(runDir, ""), 0, keep)
 }
 
-// haproxy is the master process that works in a folder, with its workers.
-type haproxy struct{ dir string }
+// haproxy is the master process that works in a folder. Its workers end with it.
+type haproxy struct{ child.Daemon }
 
-// master returns its process id, 0 if it does not run. An id may have gone to another process, which works elsewhere.
-func (h haproxy) master() int {
-	text, _ := os.ReadFile(filepath.Join(h.dir, pidFile))
-	pid, _ := strconv.Atoi(strings.TrimSpace(string(text)))
-	its, _ := os.Stat(fmt.Sprintf("/proc/%d/cwd", pid))
-	if ours, _ := os.Stat(h.dir); os.SameFile(its, ours) {
-		return pid
-	}
-	return 0
+func haproxyIn(dir string) haproxy {
+	return haproxy{child.Daemon{Description: "load balancer node", Dir: dir}}
 }
 
 // start leaves HAProxy running in the calling thread's network namespace.
-func (h haproxy) start(ctx context.Context, host systemd.Host) (err error) {
-	args := []string{"haproxy", "-W", "-D", "-f", configFile, "-p", pidFile, "-S", "unix@" + masterSocket}
-	if host.RunsMica() {
-		if args, err = host.Command(ctx, systemd.Unit{Description: "load balancer node", Scope: true}, args...); err != nil {
-			return fmt.Errorf("cannot start haproxy: %w", err)
-		}
-	}
-	return h.run(args...)
-}
-
-func (h haproxy) run(args ...string) error {
-	out, err := os.Create(filepath.Join(h.dir, "messages")) // a pipe would end with the agent
+func (h haproxy) start(ctx context.Context, host systemd.Host) error {
+	c, err := h.Command(ctx, host, "haproxy", "-W", "-D", "-f", configFile, "-p", child.PIDFile, "-S", "unix@"+masterSocket)
 	if err != nil {
 		return err
 	}
-	defer out.Close()
-	c := exec.Command(args[0], args[1:]...)
-	c.Dir, c.Env, c.Stdout, c.Stderr = h.dir, []string{"PATH=" + os.Getenv("PATH")}, out, out
-	if err := c.Run(); err != nil {
-		text, _ := os.ReadFile(out.Name())
-		return fmt.Errorf("haproxy: %w: %s", err, text[max(0, bytes.Index(text, []byte("[ALERT]"))):])
+	return h.run(c)
+}
+
+func (h haproxy) run(c *exec.Cmd) error {
+	if err := h.Run(c); err != nil {
+		log := h.Read(child.LogFile)
+		return fmt.Errorf("haproxy: %w: %s", err, log[max(0, strings.Index(log, "[ALERT]")):])
 	}
 	return nil
 }
 
-// stop kills the master. Workers end with it.
-func (h haproxy) stop() {
-	if pid := h.master(); pid != 0 {
-		_ = unix.Kill(pid, unix.SIGKILL) // it may have ended by itself
-	}
-	for end := time.Now().Add(time.Second); h.master() != 0 && time.Now().Before(end); {
-		time.Sleep(5 * time.Millisecond)
-	}
-}
-
 // write replaces the configuration, and the certificates and bodies that it names.
 func (h haproxy) write(files map[string][]byte) error {
-	entries, err := os.ReadDir(h.dir)
+	entries, err := os.ReadDir(h.Dir)
 	for _, e := range entries {
 		if ext := filepath.Ext(e.Name()); (ext == ".pem" || ext == ".body") && files[e.Name()] == nil {
-			err = errors.Join(err, os.Remove(filepath.Join(h.dir, e.Name())))
+			err = errors.Join(err, os.Remove(filepath.Join(h.Dir, e.Name())))
 		}
 	}
 	for name, content := range files {
-		err = errors.Join(err, os.WriteFile(filepath.Join(h.dir, name), content, 0o600))
+		err = errors.Join(err, os.WriteFile(filepath.Join(h.Dir, name), content, 0o600))
 	}
 	return err
 }
@@ -123,7 +84,7 @@ func (h haproxy) reload(ctx context.Context, want configuration) error {
 	if err := h.write(want.files); err != nil {
 		return err
 	}
-	if err := h.run("haproxy", "-c", "-f", configFile); err != nil {
+	if err := h.run(exec.Command("haproxy", "-c", "-f", configFile)); err != nil {
 		return err
 	}
 	_, _ = h.ask("reload") // the master may close the connection without an answer
@@ -134,7 +95,7 @@ func (h haproxy) await(ctx context.Context, version string) error {
 	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
 	defer cancel()
 	for h.version() != version {
-		if !sleep(ctx, 20*time.Millisecond) {
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			return errors.New("haproxy has not started a worker with the new configuration")
 		}
 	}
@@ -149,33 +110,20 @@ func (h haproxy) version() string {
 	return version
 }
 
-// at calls a function with a path to a file of the folder that is short enough for a socket.
-func (h haproxy) at(name string, fn func(path string) error) error {
-	dir, err := os.Open(h.dir)
-	if err != nil {
-		return err
-	}
-	defer dir.Close()
-	return fn(fmt.Sprintf("/proc/self/fd/%d/%s", dir.Fd(), name))
-}
-
 // ask sends a command to the master, which passes what begins with @1 on to the current worker.
-func (h haproxy) ask(command string) (answer string, err error) {
-	err = h.at(masterSocket, func(path string) error {
-		c, err := net.DialUnix("unix", nil, &net.UnixAddr{Name: path})
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		_, err = io.WriteString(c, command+"\n")
-		if err := errors.Join(err, c.SetDeadline(time.Now().Add(5*time.Second)), c.CloseWrite()); err != nil {
-			return err
-		}
-		text, err := io.ReadAll(c)
-		answer = strings.TrimSpace(string(text))
-		return err
-	})
-	return answer, err
+func (h haproxy) ask(command string) (string, error) {
+	c, err := h.Dial(masterSocket)
+	if err != nil {
+		return "", err
+	}
+	defer c.Close()
+
+	_, err = io.WriteString(c, command+"\n")
+	if err := errors.Join(err, c.SetDeadline(time.Now().Add(5*time.Second)), c.CloseWrite()); err != nil {
+		return "", err
+	}
+	text, err := io.ReadAll(c)
+	return strings.TrimSpace(string(text)), err
 }
 
 // do has the worker carry out commands. A server that still has connections cannot be deleted: the next look tries again.

@@ -20,6 +20,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -120,7 +121,7 @@ func (n *node) startChecker(ctx context.Context, g *agentpb.Balancer_TargetGroup
 					n.changed.Store(true)
 				}
 			}
-			if !sleep(ctx, time.Until(next)) {
+			if !backoff.Sleep(ctx, time.Until(next)) {
 				return
 			}
 		}

@@ -86,7 +86,7 @@ func (n *node) logHealthCheck(g *agentpb.Balancer_TargetGroup, address string, f
 // startLogs receives HAProxy's log and writes all logs. HAProxy drops the lines that are not read, and never waits.
 func (n *node) startLogs(ctx context.Context) error {
 	var conn net.PacketConn
-	err := n.proxy.at(filepath.Join(jail, logSocket), func(path string) (err error) {
+	err := n.proxy.At(filepath.Join(jail, logSocket), func(path string) (err error) {
 		_ = os.Remove(path) // of the previous agent
 		if conn, err = net.ListenPacket("unixgram", path); err == nil {
 			context.AfterFunc(ctx, func() { conn.Close() })

@@ -17,6 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/child/systemd"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -69,7 +70,7 @@ func Run(ctx context.Context, cfg Config) error {
 	if err := os.Chmod(cfg.Dir, 0o700); err != nil {
 		return err
 	}
-	n := &node{Config: cfg, proxy: haproxy{cfg.Dir}, checks: map[string]*checker{}, peers: map[string]*peer{}}
+	n := &node{Config: cfg, proxy: haproxyIn(cfg.Dir), checks: map[string]*checker{}, peers: map[string]*peer{}}
 	defer n.running.Wait()
 	if err := n.startLogs(ctx); err != nil {
 		return err
@@ -79,7 +80,7 @@ func Run(ctx context.Context, cfg Config) error {
 	var failure error
 	for {
 		now := time.Now().Truncate(period)
-		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || failure == nil && n.proxy.master() == 0) {
+		if b := cfg.Wanted(); b != nil && (n.changed.Swap(false) || b != applied || !now.Equal(looked) || failure == nil && n.proxy.PID() == 0) {
 			status := &agentpb.NodeStatus{Id: cfg.ID, Targets: n.check(ctx, b), Silent: n.watchPeers(ctx, b.Peers)}
 			if failure = n.apply(ctx, b, status.Targets); ctx.Err() != nil {
 				return nil
@@ -93,30 +94,24 @@ func Run(ctx context.Context, cfg Config) error {
 			}
 			applied, looked = b, now
 		}
-		if !sleep(ctx, tick) {
+		if !backoff.Sleep(ctx, tick) {
 			return nil
 		}
 	}
 }
 
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
-}
-
 // apply makes HAProxy and the kernel match a description. It compares with what HAProxy says, so it needs no memory.
 func (n *node) apply(ctx context.Context, b *agentpb.Balancer, health findings) error {
-	if pid := n.proxy.master(); pid != 0 && !n.inOwnNamespace(pid) {
-		n.proxy.stop() // somebody deleted the namespace, and there is a new one
+	if pid := n.proxy.PID(); pid != 0 && !n.inOwnNamespace(pid) {
+		// Somebody deleted the namespace, and there is a new one.
+		if err := n.proxy.Stop(0); err != nil {
+			return err
+		}
 	}
 	want := configure(b, health)
 	spreadErr := n.Spread(want.spread) // before HAProxy connects to a new target
 	var err error
-	if n.proxy.master() == 0 {
+	if n.proxy.PID() == 0 {
 		n.traffic.restart()
 		if err = n.proxy.write(want.files); err == nil {
 			err = n.InNamespace(func() error { return n.proxy.start(ctx, systemd.Host{}) })

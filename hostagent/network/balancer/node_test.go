@@ -29,6 +29,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/plan"
 	"github.com/micacloud/mica/proto/agentpb"
@@ -303,7 +304,7 @@ func TestChangesLoseNothing(t *testing.T) {
 	var clients sync.WaitGroup
 	for range 4 {
 		clients.Go(func() {
-			for sleep(ctx, time.Millisecond) {
+			for backoff.Sleep(ctx, time.Millisecond) {
 				if got := s.ask("POST", "/"); !strings.HasPrefix(got, "200 ") {
 					t.Errorf("a request failed: %s", got)
 					return
@@ -311,7 +312,7 @@ func TestChangesLoseNothing(t *testing.T) {
 			}
 		})
 	}
-	master := haproxy{s.dir}.master()
+	master := haproxyIn(s.dir).PID()
 	for n := range 8 {
 		s.change(func(b *agentpb.Balancer) {
 			g := b.Groups[0]
@@ -327,12 +328,12 @@ func TestChangesLoseNothing(t *testing.T) {
 	stop()
 	clients.Wait()
 	socket.Write(t.Context(), websocket.MessageText, []byte("still"))
-	if _, got, err := socket.Read(t.Context()); string(got) != "still" || master != (haproxy{s.dir}).master() {
+	if _, got, err := socket.Read(t.Context()); string(got) != "still" || master != haproxyIn(s.dir).PID() {
 		t.Errorf("the WebSocket answers %q, %v", got, err)
 	}
 	syscall.Kill(master, syscall.SIGKILL)
 	s.until("HAProxy is back", func() bool {
-		return !slices.Contains([]int{0, master}, haproxy{s.dir}.master()) && s.ask("GET", "/") == "200 7"
+		return !slices.Contains([]int{0, master}, haproxyIn(s.dir).PID()) && s.ask("GET", "/") == "200 7"
 	})
 }
 

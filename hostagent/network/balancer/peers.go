@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // A peer is silent when it has answered before, and now misses so many knocks in a row.
@@ -56,7 +58,7 @@ func (n *node) knock(ctx context.Context, p *peer, address string) {
 		if silent := answered && missed >= knocksMissed; p.silent.Swap(silent) != silent {
 			n.changed.Store(true)
 		}
-		if !sleep(ctx, time.Until(next)) {
+		if !backoff.Sleep(ctx, time.Until(next)) {
 			return
 		}
 	}

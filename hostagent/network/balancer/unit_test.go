@@ -12,12 +12,12 @@ import (
 
 func TestHAProxyStopsAfterTheGuests(t *testing.T) {
 	host, calls := systemdtest.New(t, "running", "")
-	err := haproxy{t.TempDir()}.start(t.Context(), host)
+	err := haproxyIn(t.TempDir()).start(t.Context(), host)
 	if err != nil || !regexp.MustCompile(`systemd-run .*--scope .*Before=libvirt-guests.service.* -- haproxy `).MatchString(calls()) {
 		t.Errorf("error %v, calls:\n%s", err, calls())
 	}
 	host, calls = systemdtest.New(t, "stopping", "")
-	err = haproxy{t.TempDir()}.start(t.Context(), host)
+	err = haproxyIn(t.TempDir()).start(t.Context(), host)
 	if !errors.Is(err, systemd.ErrShuttingDown) || strings.Contains(calls(), "systemd-run") {
 		t.Errorf("during a shutdown: error %v, calls:\n%s", err, calls())
 	}

@@ -5,26 +5,24 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"os/user"
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/child"
 	"github.com/micacloud/mica/internal/child/systemd"
 )
 
 // Names in BIRD's working directory.
 const (
-	configFile   = "bird.conf"
-	socketFile   = "bird.ctl"
-	messagesFile = "messages"
+	configFile = "bird.conf"
+	socketFile = "bird.ctl"
 )
 
 // answerLimit is how long BIRD may take to start or to answer a command.
@@ -44,9 +42,11 @@ func Installed() bool {
 }
 
 // bird is the BIRD that works in a directory. Its control socket is the only way to find it, so no other BIRD is ever touched.
-type bird struct{ dir string }
+type bird struct{ child.Daemon }
 
-func birdOf(runDir string) bird { return bird{filepath.Join(runDir, "bgp")} }
+func birdOf(runDir string) bird {
+	return bird{child.Daemon{Description: "BGP speaker", Dir: filepath.Join(runDir, "bgp"), Socket: socketFile}}
+}
 
 // account returns the user that Debian's package made for BIRD, or root if there is none.
 func account() (name string, gid int) {
@@ -61,19 +61,19 @@ func account() (name string, gid int) {
 // write replaces the configuration. It can contain the password, so only root and BIRD's group can read it.
 func (b bird) write(text string) error {
 	_, gid := account()
-	if err := os.MkdirAll(filepath.Dir(b.dir), 0o711); err != nil {
+	if err := os.MkdirAll(filepath.Dir(b.Dir), 0o711); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(b.dir, 0o700); err != nil {
+	if err := os.MkdirAll(b.Dir, 0o700); err != nil {
 		return err
 	}
-	next := filepath.Join(b.dir, configFile+".new")
-	err := errors.Join(os.Chown(b.dir, 0, gid), os.Chmod(b.dir, 0o750),
+	next := filepath.Join(b.Dir, configFile+".new")
+	err := errors.Join(os.Chown(b.Dir, 0, gid), os.Chmod(b.Dir, 0o750),
 		os.WriteFile(next, []byte(text), 0o600), os.Chown(next, 0, gid), os.Chmod(next, 0o640))
 	if err != nil {
 		return err
 	}
-	return os.Rename(next, filepath.Join(b.dir, configFile))
+	return os.Rename(next, filepath.Join(b.Dir, configFile))
 }
 
 // start leaves BIRD running in the calling thread's network namespace, and returns when it answers.
@@ -82,25 +82,15 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 		return ErrNotInstalled
 	}
 	name, gid := account()
-	args := []string{"bird", "-f", "-c", configFile, "-s", socketFile, "-u", name, "-g", strconv.Itoa(gid)}
-	if host.RunsMica() {
-		if args, err = host.Command(ctx, systemd.Unit{Description: "BGP speaker", Scope: true}, args...); err != nil {
-			return fmt.Errorf("cannot start BIRD: %w", err)
-		}
-	}
-	messages, err := os.Create(filepath.Join(b.dir, messagesFile)) // a pipe would end with the agent
+	c, err := b.Command(ctx, host, "bird", "-f", "-c", configFile, "-s", socketFile, "-u", name, "-g", strconv.Itoa(gid))
 	if err != nil {
 		return err
 	}
-	defer messages.Close()
-	c := exec.Command(args[0], args[1:]...)
-	c.Dir, c.Env, c.Stdout, c.Stderr = b.dir, []string{"PATH=" + os.Getenv("PATH")}, messages, messages
-	c.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
-	if err := c.Start(); err != nil {
+	exited, err := b.Start(c)
+	if err != nil {
 		return fmt.Errorf("cannot start BIRD: %w", err)
 	}
-	exited := make(chan error, 1)
-	go func() { exited <- c.Wait() }()
+
 	ctx, cancel := context.WithTimeout(ctx, answerLimit)
 	defer cancel()
 	for {
@@ -109,8 +99,7 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 		}
 		select {
 		case err := <-exited:
-			text, _ := os.ReadFile(messages.Name())
-			return fmt.Errorf("BIRD exited at once (%v): %.300s", err, strings.TrimSpace(string(text)))
+			return fmt.Errorf("BIRD exited at once (%v): %.300s", err, b.Read(child.LogFile))
 		case <-ctx.Done():
 			return fmt.Errorf("BIRD does not answer after its start: %w", ctx.Err())
 		case <-time.After(10 * time.Millisecond):
@@ -118,26 +107,12 @@ func (b bird) start(ctx context.Context, host systemd.Host) (err error) {
 	}
 }
 
-// dial connects to the control socket, by a path that is short enough for a socket address.
-func (b bird) dial() (*net.UnixConn, error) {
-	dir, err := os.Open(b.dir)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil, ErrNotRunning
-	} else if err != nil {
-		return nil, err
-	}
-	defer dir.Close()
-	c, err := net.DialUnix("unix", nil, &net.UnixAddr{Name: fmt.Sprintf("/proc/self/fd/%d/%s", dir.Fd(), socketFile)})
-	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
-		return nil, ErrNotRunning
-	}
-	return c, err
-}
-
 // ask sends a command and returns the lines of the reply without their codes.
 func (b bird) ask(command string) ([]string, error) {
-	c, err := b.dial()
-	if err != nil {
+	c, err := b.Dial(socketFile)
+	if errors.Is(err, os.ErrNotExist) || errors.Is(err, unix.ECONNREFUSED) {
+		return nil, ErrNotRunning
+	} else if err != nil {
 		return nil, err
 	}
 	defer c.Close()
@@ -179,54 +154,13 @@ func readReply(r *bufio.Reader) (lines []string, err error) {
 	}
 }
 
-// process returns a pidfd of the process that listens on the control socket.
-func (b bird) process() (int, error) {
-	c, err := b.dial()
-	if err != nil {
-		return 0, err
-	}
-	defer c.Close()
-	raw, err := c.SyscallConn()
-	if err != nil {
-		return 0, err
-	}
-	var peer *unix.Ucred
-	controlErr := raw.Control(func(fd uintptr) { peer, err = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED) })
-	if err := errors.Join(controlErr, err); err != nil {
-		return 0, err
-	}
-	return unix.PidfdOpen(int(peer.Pid), 0)
-}
-
-// stop lets BIRD close its sessions, and kills it if it has not ended after a few seconds.
-func (b bird) stop() error {
-	pidfd, err := b.process()
-	if errors.Is(err, ErrNotRunning) || errors.Is(err, unix.ESRCH) {
-		return nil
-	} else if err != nil {
-		return fmt.Errorf("cannot stop BIRD: %w", err)
-	}
-	defer unix.Close(pidfd)
-	for _, signal := range []unix.Signal{unix.SIGTERM, unix.SIGKILL} {
-		if err := unix.PidfdSendSignal(pidfd, signal, nil, 0); err != nil && !errors.Is(err, unix.ESRCH) {
-			return fmt.Errorf("cannot stop BIRD: %w", err)
-		}
-		for end := time.Now().Add(3 * time.Second); time.Now().Before(end); {
-			if n, _ := unix.Poll([]unix.PollFd{{Fd: int32(pidfd), Events: unix.POLLIN}}, 100); n > 0 {
-				return nil
-			}
-		}
-	}
-	return errors.New("cannot stop BIRD: it still runs after SIGKILL")
-}
-
 // Stop ends Mica's BIRD, if one runs, and removes its files. Its peers drop the host's routes.
 func Stop(runDir string) error {
 	b := birdOf(runDir)
-	if err := b.stop(); err != nil {
+	if err := b.Stop(3 * time.Second); err != nil { // the time lets BIRD close its sessions
 		return err
 	}
-	return os.RemoveAll(b.dir)
+	return os.RemoveAll(b.Dir)
 }
 
 // Session is the state of the session with one peer.

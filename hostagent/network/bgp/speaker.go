@@ -89,7 +89,7 @@ func (s *Speaker) Run(ctx context.Context) {
 		s.report(nil, Stop(s.cfg.RunDir))
 		return
 	}
-	text, _ := os.ReadFile(filepath.Join(s.bird.dir, configFile)) // the first start has no file
+	text, _ := os.ReadFile(filepath.Join(s.bird.Dir, configFile)) // the first start has no file
 	s.want = resume(string(text), s.cfg.Settings)
 	ticker := time.NewTicker(tick)
 	defer ticker.Stop()

@@ -2,7 +2,6 @@ package bgp
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"net/netip"
@@ -12,8 +11,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"golang.org/x/sys/unix"
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/internal/child/systemd"
@@ -184,9 +181,7 @@ func TestSpeaker(t *testing.T) {
 	}
 
 	t.Log("a killed BIRD is started again")
-	pidfd, err := birdOf(a.runDir).process()
-	must(t, err)
-	must(t, errors.Join(unix.PidfdSendSignal(pidfd, unix.SIGKILL, nil, 0), unix.Close(pidfd)))
+	must(t, birdOf(a.runDir).Stop(0))
 	testkit.Wait(t, patience, "a new session", func() bool {
 		now := router.connectionFrom("198.51.100.2")
 		return now != first && now != "" && strings.Contains(peer.show(t, "protocols a4"), Established)

@@ -15,6 +15,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/child/systemd"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -53,9 +54,9 @@ type Server struct {
 
 // New returns a server, with the connections that an earlier agent saved. Nothing runs before Run.
 func New(cfg Config) *Server {
-	s := &Server{cfg: cfg, process: openvpn{cfg.Dir}, history: history{node: cfg.ID}}
+	s := &Server{cfg: cfg, process: openvpnIn(cfg.Dir), history: history{node: cfg.ID}}
 	var saved agentpb.VPNConnectionList
-	if data, err := os.ReadFile(s.process.path(connectionsFile)); err == nil && proto.Unmarshal(data, &saved) == nil {
+	if data, err := os.ReadFile(s.process.Path(connectionsFile)); err == nil && proto.Unmarshal(data, &saved) == nil {
 		s.history.all = saved.Connections
 	}
 	return s
@@ -70,7 +71,7 @@ func (s *Server) Run(ctx context.Context) error {
 	defer s.hangUp()
 	var applied *agentpb.ClientVPN
 	var failed time.Time
-	for ; ctx.Err() == nil; sleep(ctx, tick) {
+	for ; ctx.Err() == nil; backoff.Sleep(ctx, tick) {
 		v := s.cfg.Wanted()
 		if v == nil {
 			continue
@@ -94,18 +95,9 @@ func (s *Server) Run(ctx context.Context) error {
 	return nil
 }
 
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
-}
-
 // runs reports whether OpenVPN runs in the server's namespace. Somebody may have deleted the namespace that it started in.
 func (s *Server) runs() bool {
-	pid, same := s.process.pid(), true
+	pid, same := s.process.PID(), true
 	if pid == 0 {
 		return false
 	}
@@ -122,10 +114,10 @@ func (s *Server) runs() bool {
 // because it might accept a certificate that has been revoked.
 func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) error {
 	want, err := configure(v, as)
-	if err == nil && s.runs() && s.process.read(versionFile) == want.version() {
+	if err == nil && s.runs() && s.process.Read(versionFile) == want.version() {
 		return nil
 	}
-	s.process.stop(restartGrace)
+	err = errors.Join(err, s.process.Stop(restartGrace))
 	s.hangUp()
 	if err != nil {
 		return err
@@ -137,10 +129,9 @@ func (s *Server) apply(ctx context.Context, v *agentpb.ClientVPN, as account) er
 		return err
 	}
 	if err := s.process.await(ctx); err != nil {
-		s.process.stop(0)
-		return err
+		return errors.Join(err, s.process.Stop(0))
 	}
-	return os.WriteFile(s.process.path(versionFile), []byte(want.version()), 0o600)
+	return os.WriteFile(s.process.Path(versionFile), []byte(want.version()), 0o600)
 }
 
 func (s *Server) hangUp() {
@@ -173,7 +164,7 @@ func (s *Server) Connections(terminate []string) (*agentpb.VPNConnectionList, er
 
 // poll updates the history, and ends the sessions that are to be terminated or have timed out. The caller holds mu.
 func (s *Server) poll(v *agentpb.ClientVPN, terminate []string, now time.Time) (err error) {
-	if s.process.pid() == 0 {
+	if s.process.PID() == 0 {
 		return s.record(v, nil, nil, nil, now)
 	}
 	if s.manager == nil {
@@ -219,5 +210,5 @@ func (s *Server) record(v *agentpb.ClientVPN, refused []refusal, arrived, connec
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(s.process.path(connectionsFile), data, 0o600)
+	return os.WriteFile(s.process.Path(connectionsFile), data, 0o600)
 }

@@ -127,7 +127,7 @@ func TestSessionOverTCP(t *testing.T) {
 	broken := proto.CloneOf(v)
 	broken.Key = []byte("not a key")
 	wanted.Store(broken)
-	if failure := <-reports; !strings.Contains(failure, "openvpn") || s.process.pid() != 0 {
-		t.Errorf("with a broken key: %q, process %d", failure, s.process.pid())
+	if failure := <-reports; !strings.Contains(failure, "openvpn") || s.process.PID() != 0 {
+		t.Errorf("with a broken key: %q, process %d", failure, s.process.PID())
 	}
 }

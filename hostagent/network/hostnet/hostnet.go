@@ -26,6 +26,7 @@ import (
 	"github.com/micacloud/mica/hostagent/network/dns"
 	"github.com/micacloud/mica/hostagent/network/imds"
 	"github.com/micacloud/mica/hostagent/network/ntp"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/failpoint"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/netplane/kernel/probe"
@@ -162,10 +163,8 @@ func (n *Network) due(ctx context.Context) (all bool) {
 			return true
 		case <-n.wake:
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, gather) {
 			return false
-		case <-time.After(gather):
 		}
 		if !n.current() { // else a boot has done it meanwhile
 			return false

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/hostagent/network/dhcp"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -82,10 +83,7 @@ func (n *Network) start(key string, serve func(context.Context) error) {
 			if err := serve(ctx); err != nil && ctx.Err() == nil {
 				n.cfg.Log.Warn("a VPC service failed; restarting it", "service", key, "err", err)
 			}
-			select {
-			case <-ctx.Done():
-			case <-time.After(200 * time.Millisecond):
-			}
+			backoff.Sleep(ctx, 200*time.Millisecond)
 		}
 	}()
 }

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"os"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -22,10 +24,7 @@ type Send func(ctx context.Context, to Destination, began int64, lines []byte) e
 // Run sends batches until ctx ends. Destinations take turns, so one that fails or is far behind does not stop the others.
 func (s *Spool) Run(ctx context.Context, send Send) {
 	for ctx.Err() == nil {
-		select {
-		case <-ctx.Done():
-		case <-time.After(lookEvery):
-		}
+		backoff.Sleep(ctx, lookEvery)
 		for due := s.due(); len(due) > 0 && ctx.Err() == nil; due = s.due() {
 			for to, b := range due {
 				s.finish(to, b, s.send(ctx, send, to, b))

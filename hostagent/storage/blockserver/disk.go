@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // disk is a snapshot that is served.
@@ -107,10 +108,8 @@ func (d *disk) try(ctx context.Context, read func(*repository.Disk) error) error
 		if first {
 			d.log.Warn("a guest is waiting for the snapshot repository", "volume", d.what.Name, "err", err)
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, pause) {
 			return context.Cause(ctx)
-		case <-time.After(pause):
 		}
 	}
 }

@@ -9,13 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/micacloud/mica/hostagent/hypervisor"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/child"
 )
 
 // serve has qemu-nbd show a volume that no guest has, with more arguments of its. While it does, no
@@ -45,7 +44,7 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 	}
 	var said bytes.Buffer
 	c.Stdout, c.Stderr = &said, &said
-	ended, err := startChild(c)
+	worker, err := child.StartWorker(c, c.Wait) // a qemu-nbd that outlived the agent would keep its volume locked
 	if err != nil {
 		cancel()
 		_ = os.RemoveAll(dir)
@@ -53,7 +52,7 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 	}
 	stop = func() {
 		cancel()
-		<-ended
+		<-worker.Exited
 		_ = os.RemoveAll(dir)
 	}
 	for {
@@ -62,27 +61,11 @@ func serve(ctx context.Context, at imagestore.Location, export string, passphras
 			return v, stop, nil
 		}
 		select {
-		case err := <-ended:
+		case <-worker.Exited:
+			err := worker.Err
 			stop()
 			return v, nil, fmt.Errorf("qemu-nbd %s: %w: %s", at.Path, err, strings.TrimSpace(said.String()))
 		case <-time.After(5 * time.Millisecond):
 		}
 	}
-}
-
-// startChild starts a command that is killed when this process ends. A qemu-nbd that outlived it would keep its volume
-// locked for ever. The channel has the command's outcome, and is then closed.
-func startChild(c *exec.Cmd) (<-chan error, error) {
-	c.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	started, ended := make(chan error), make(chan error, 1)
-	go func() {
-		runtime.LockOSThread() // the kernel sends the signal when the starting thread ends
-		defer runtime.UnlockOSThread()
-		defer close(ended)
-		err := c.Start()
-		if started <- err; err == nil {
-			ended <- c.Wait()
-		}
-	}()
-	return ended, <-started
 }

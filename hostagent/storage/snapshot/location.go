@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Place is where a host's repository is. It is opened when it is first in reach.
@@ -85,10 +86,8 @@ func (p *Place) reach(ctx context.Context) (*repository.Repository, error) {
 		if err == nil || !errors.Is(err, repository.ErrAbsent) || time.Since(begun) > patience {
 			return r, err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Second) {
 			return nil, context.Cause(ctx)
-		case <-time.After(time.Second):
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"runtime/debug"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Func makes one key right. It must be idempotent and safe to stop anywhere. A
@@ -25,21 +27,29 @@ type Loop[K comparable] struct {
 	Do      Func[K]
 	Keys    func() iter.Seq[K] // every key that exists on either side
 	Resync  time.Duration      // between full scans
-	Backoff [2]time.Duration   // the first pause after an error, and the longest
-	Timeout time.Duration      // for one Do
+	Backoff backoff.Policy     // the first pause after an error, and the longest
+	Timeout time.Duration      // for one Do; 0 is none, and Do may then start goroutines that use its context
 	Workers int                // how many keys at once
 	Log     *slog.Logger
 	// Share says whose a key is. Shares take turns, and a share that runs nothing need not wait for the others' workers.
 	// Nil puts all keys into one share.
 	Share func(K) string
+	// Observe is called with each error of Do. It is called with nil after a success or a scan, unless some key is failing.
+	Observe func(error)
 
 	mu      sync.Mutex
 	wake    chan struct{}
 	due     queue[K]         // the first first
 	dirty   map[K]*entry[K]  // those in due
 	running map[K]*time.Time // when the key is due again; nil: it is not
-	fails   map[K]int
+	fails   map[K]failure
 	turns   turns[K] // the keys that are due and wait for a worker
+}
+
+// failure describes the consecutive errors of a key.
+type failure struct {
+	count int
+	text  string // of the last error
 }
 
 // Hint marks key as perhaps wrong. It never blocks and carries no payload.
@@ -85,7 +95,7 @@ func (l *Loop[K]) put(key K, t time.Time) {
 func (l *Loop[K]) init() {
 	if l.dirty == nil {
 		l.wake = make(chan struct{}, 1)
-		l.dirty, l.running, l.fails = map[K]*entry[K]{}, map[K]*time.Time{}, map[K]int{}
+		l.dirty, l.running, l.fails = map[K]*entry[K]{}, map[K]*time.Time{}, map[K]failure{}
 	}
 }
 
@@ -105,7 +115,7 @@ func (l *Loop[K]) Run(ctx context.Context) {
 	defer wg.Wait()
 	resync := time.NewTicker(l.Resync)
 	defer resync.Stop()
-	l.HintAll()
+	l.scan()
 	for ctx.Err() == nil {
 		key, wait, ok := l.next()
 		if ok {
@@ -118,7 +128,7 @@ func (l *Loop[K]) Run(ctx context.Context) {
 			due.Stop()
 			return
 		case <-resync.C:
-			l.HintAll()
+			l.scan()
 		case <-due.C:
 		case <-l.wake:
 		}
@@ -150,29 +160,60 @@ func (l *Loop[K]) next() (key K, wait time.Duration, ok bool) {
 	return key, min(time.Until(l.due[0].at), time.Hour), false
 }
 
-func (l *Loop[K]) one(ctx context.Context, key K) {
-	c, cancel := context.WithTimeout(ctx, l.Timeout)
-	again, err := l.protect(c, key)
-	cancel()
-	fails := l.finish(key, err)
-	if ctx.Err() != nil {
-		return
+// scan marks every key. A scan that finds no work is a success.
+func (l *Loop[K]) scan() {
+	err := protect(func() error { l.HintAll(); return nil })
+	if err != nil {
+		l.Log.Error("cannot list the keys of a loop", "loop", l.Name, "err", err)
 	}
-	switch {
-	case err == nil && again > 0:
-		l.at(key, time.Now().Add(again))
-	case err == nil:
-	default:
-		pause := min(l.Backoff[0]<<min(fails-1, 16), l.Backoff[1])
-		l.Log.Warn("reconcile failed", "loop", l.Name, "key", key, "err", err, "retry", pause)
-		l.at(key, time.Now().Add(pause))
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if err != nil || len(l.dirty)+len(l.running) == 0 {
+		l.observe(err)
 	}
 }
 
-// finish frees the key and returns how often it failed in a row.
-func (l *Loop[K]) finish(key K, err error) int {
+// observe reports an outcome. The caller holds mu.
+func (l *Loop[K]) observe(err error) {
+	if l.Observe != nil && (err != nil || len(l.fails) == 0) {
+		l.Observe(err)
+	}
+}
+
+func (l *Loop[K]) one(ctx context.Context, key K) {
+	var again time.Duration
+	err := protect(func() (err error) {
+		ctx := ctx
+		if l.Timeout > 0 {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, l.Timeout)
+			defer cancel()
+		}
+		again, err = l.Do(ctx, key)
+		return err
+	})
+	if ctx.Err() != nil {
+		err, again = nil, 0
+	}
+
+	before := l.finish(key, err)
+	if err != nil {
+		again = l.Backoff.After(before.count + 1)
+		if err.Error() != before.text {
+			l.Log.Warn("reconcile failed", "loop", l.Name, "key", key, "err", err, "retry", again)
+		}
+	}
+	if again > 0 {
+		l.at(key, time.Now().Add(again))
+	}
+}
+
+// finish frees the key, and returns its consecutive failures before this call.
+func (l *Loop[K]) finish(key K, err error) failure {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	again := l.running[key]
 	delete(l.running, key)
 	l.turns.end(key)
@@ -180,20 +221,21 @@ func (l *Loop[K]) finish(key K, err error) int {
 		l.put(key, *again)
 	}
 	l.kick()
-	if err == nil {
-		delete(l.fails, key)
-		return 0
+
+	before := l.fails[key]
+	if delete(l.fails, key); err != nil {
+		l.fails[key] = failure{before.count + 1, err.Error()}
 	}
-	l.fails[key]++
-	return l.fails[key]
+	l.observe(err)
+	return before
 }
 
-// protect turns a panic of Do into an error: one bad key must not stop the others.
-func (l *Loop[K]) protect(ctx context.Context, key K) (again time.Duration, err error) {
+// protect turns a panic into an error, so that one bad key does not stop the others.
+func protect(fn func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
 		}
 	}()
-	return l.Do(ctx, key)
+	return fn()
 }

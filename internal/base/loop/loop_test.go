@@ -12,13 +12,15 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 func newLoop(do Func[string], keys ...string) *Loop[string] {
 	return &Loop[string]{
 		Name: "test", Do: do, Workers: 4, Timeout: time.Minute, Resync: 10 * time.Second,
 		Keys:    func() iter.Seq[string] { return slices.Values(keys) },
-		Backoff: [2]time.Duration{time.Second, 30 * time.Second},
+		Backoff: backoff.Between(time.Second, 30*time.Second),
 		Log:     slog.New(slog.NewTextHandler(io.Discard, nil)),
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/net/redirect"
 )
@@ -129,10 +130,8 @@ func Do(ctx context.Context, addresses []string, token pki.Token, r Request) (*A
 		if err == nil || no || errors.Is(err, pki.ErrAnotherCluster) || time.Now().After(limit) {
 			return out, err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, time.Second) {
 			return nil, err
-		case <-time.After(time.Second):
 		}
 	}
 }

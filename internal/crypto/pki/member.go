@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Member is this server's or host's own certificate, with its key and the cluster's
@@ -183,7 +184,7 @@ const (
 // instead of waiting, since clocks may be wrong for a while after that. What fails is tried
 // again.
 func (m *Member) KeepFresh(ctx context.Context, log *slog.Logger, sign func(ctx context.Context, request []byte) ([]byte, error)) {
-	pause := retryFirst
+	failures := 0
 	for {
 		leaf := m.now.Load().cert.Leaf
 		wait := max(min(leaf.NotAfter.Sub(leaf.NotBefore)/60, 10*time.Second), 10*time.Millisecond)
@@ -193,17 +194,16 @@ func (m *Member) KeepFresh(ctx context.Context, log *slog.Logger, sign func(ctx 
 				err = errors.New("the new certificate is also expired or about to expire by this machine's clock: check the clock")
 			}
 			if err == nil {
-				pause = retryFirst
+				failures = 0
 				log.Info("renewed this member's certificate", "expires", m.Expires())
 			} else if ctx.Err() == nil {
-				wait, pause = pause, min(2*pause, retryMost)
+				failures++
+				wait = backoff.Between(retryFirst, retryMost).After(failures)
 				log.Warn("cannot renew this member's certificate yet", "expires", m.Expires(), "now", time.Now(), "err", err, "retry", wait)
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, wait) {
 			return
-		case <-time.After(wait):
 		}
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -79,11 +81,10 @@ func (a Agent) Run(ctx context.Context, script string) ([]byte, error) {
 	if err := a.call(ctx, "guest-exec", map[string]any{"path": "/bin/sh", "input-data": input, "capture-output": true}, &started); err != nil {
 		return nil, err
 	}
-	for pause := 10 * time.Millisecond; ; pause = min(2*pause, 500*time.Millisecond) {
-		select {
-		case <-ctx.Done():
+	for polls := 1; ; polls++ {
+		pause := backoff.Between(10*time.Millisecond, 500*time.Millisecond).After(polls)
+		if !backoff.Sleep(ctx, pause) {
 			return nil, fmt.Errorf("the guest did not answer in time: %w", ctx.Err())
-		case <-time.After(pause):
 		}
 		var status struct {
 			Exited           bool

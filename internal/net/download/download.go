@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/net/http/httpproxy"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/net/redirect"
 )
 
@@ -153,7 +154,8 @@ func (f *File) patience() *time.Timer {
 // was asked for: links to mirrors go stale.
 func (f *File) resume(err error) error {
 	f.Close()
-	for pause := f.get.Pause; ; pause *= 2 {
+	for attempts := 1; ; attempts++ {
+		pause := backoff.Between(f.get.Pause, time.Hour).After(attempts)
 		final, isFinal := errors.AsType[errFinal](err)
 		switch f.failures++; {
 		case f.ctx.Err() != nil:
@@ -164,10 +166,8 @@ func (f *File) resume(err error) error {
 			return fmt.Errorf("%w; received %d MiB, and %d attempts to resume failed", f.reason(err), f.at>>20, f.get.Tries)
 		}
 		f.get.Say(fmt.Sprintf("%v after %d MiB; resuming in %v", f.reason(err), f.at>>20, pause))
-		select {
-		case <-f.ctx.Done():
+		if !backoff.Sleep(f.ctx, pause) {
 			return f.ctx.Err()
-		case <-time.After(pause):
 		}
 		source := f.mirror
 		if f.failures%2 == 0 {

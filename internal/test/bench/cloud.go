@@ -14,10 +14,10 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
-
-	"github.com/micacloud/mica/controlplane/api/auth"
 )
 
 // prefix of this program's names on the host.
@@ -184,10 +184,8 @@ func (c *cloud) await(ctx context.Context, id, state string) (instance, error) {
 		} else if i.State == "terminated" {
 			return i, fmt.Errorf("%s is terminated, not %s", id, state)
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 2*time.Millisecond) {
 			return instance{}, fmt.Errorf("%s is not %s: %w", id, state, ctx.Err())
-		case <-time.After(2 * time.Millisecond):
 		}
 	}
 }

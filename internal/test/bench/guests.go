@@ -12,6 +12,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // guestImage returns the path of a test guest's image, building it if need be.
@@ -156,10 +158,7 @@ func banner(ctx context.Context, address string) error {
 				return nil
 			}
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(20 * time.Millisecond):
-		}
+		backoff.Sleep(ctx, 20*time.Millisecond)
 	}
 	return fmt.Errorf("no SSH banner from %s: %w", address, ctx.Err())
 }

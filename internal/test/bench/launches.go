@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
@@ -211,10 +212,8 @@ func (l *launcher) settle(ctx context.Context, params ...string) error {
 		if !slices.ContainsFunc(out.Some, func(i instance) bool { return i.State == "pending" || i.State == "shutting-down" }) {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 100*time.Millisecond) {
 			return ctx.Err()
-		case <-time.After(100 * time.Millisecond):
 		}
 	}
 }

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 var labSigner = auth.Signer{AccessKey: "AKIABENCHBENCHBENCH0", Secret: "bench", Region: "eu-central-1", Service: "ec2"}
@@ -145,10 +145,7 @@ func (g *moving) pause(ctx context.Context, hosts []string, n int) (time.Duratio
 		done <- heard{gap, err}
 	}()
 	rest := func() { // answers before and after it are part of the measure
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
-		}
+		backoff.Sleep(ctx, time.Second)
 	}
 	rest()
 	err := g.move(ctx, hosts)

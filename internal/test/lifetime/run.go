@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
@@ -168,10 +169,7 @@ func (o *Owner) begin(s Step) {
 		go func() {
 			defer close(ended)
 			defer end()
-			select {
-			case <-ctx.Done():
-			case <-time.After(longestFault):
-			}
+			backoff.Sleep(ctx, longestFault)
 		}()
 		return
 	}

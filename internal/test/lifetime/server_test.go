@@ -121,8 +121,7 @@ func (s *server) start() {
 	l, err := c.net.Listen(s.address())
 	c.must(err)
 	p.wg.Go(func() { _ = p.agents.Serve(l) })
-	p.wg.Go(func() { parts.Lead(p.ctx) })
-	p.wg.Go(func() { cluster.WhileLeading(p.ctx, p.node, operator.Backups.Run) })
+	p.wg.Go(func() { parts.Lead(p.ctx, assembly.Parts{Backups: operator.Backups}) })
 	for p.node.Update(p.ctx, store.Meta{Action: "test"}, ensure) != nil { // until it leads
 		time.Sleep(50 * time.Millisecond)
 	}

@@ -144,7 +144,7 @@ func (s *server) assemble(p *process) {
 		s.c.must(err)
 		p.wg.Go(func() { _ = serve(l) })
 	}
-	p.wg.Go(func() { parts.Lead(ctx) })
+	p.wg.Go(func() { parts.Lead(ctx, assembly.Parts{}) })
 	if s.empty == nil {
 		p.wg.Go(func() { s.c.follow(ctx, s.name, p.node) })
 	}

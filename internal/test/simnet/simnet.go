@@ -15,6 +15,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Network connects nodes. Make it with New.
@@ -223,9 +225,7 @@ func (n *Network) Dial(ctx context.Context, from, to string) (net.Conn, error) {
 		passes := n.open(local.node(), remote.node()) && n.open(remote.node(), local.node())
 		n.mu.Unlock()
 		if passes {
-			select {
-			case <-time.After(wait):
-			case <-ctx.Done():
+			if !backoff.Sleep(ctx, wait) {
 				return fail(ctx.Err())
 			}
 			break

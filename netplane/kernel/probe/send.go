@@ -15,6 +15,7 @@ import (
 	"github.com/vishvananda/netlink/nl"
 	"golang.org/x/sys/unix"
 
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/netplane/kernel/conntrack"
 	"github.com/micacloud/mica/netplane/kernel/internal/nlmsg"
 	"github.com/micacloud/mica/netplane/kernel/netns"
@@ -277,10 +278,8 @@ func awaitUp(ctx context.Context, names ...string) error {
 		if up == len(names) {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return fmt.Errorf("links %q did not come up: %w", names, ctx.Err())
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 }

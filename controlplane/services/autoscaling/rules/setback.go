@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 const (
@@ -34,7 +35,7 @@ func Failed(g *model.ScalingGroup, zone string, died bool, now time.Time) []mode
 	s.Last, s.Died = now, died
 	if !now.Before(s.Until) {
 		s.Count++
-		s.Until = now.Add(min(firstPause<<min(s.Count-1, 10), longestPause))
+		s.Until = now.Add(backoff.Between(firstPause, longestPause).After(s.Count))
 	}
 	return append(Recovered(g, zone), s)
 }

@@ -7,9 +7,9 @@ import (
 	"iter"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/failpoint"
@@ -19,8 +19,8 @@ import (
 func (e *Engine) Loops() []reconcile.Loop {
 	return []reconcile.Loop{
 		{Name: "job", Keys: active, Hint: hint, Do: e.advance, Workers: 4,
-			Account: store.Jobs.Account, Rarely: 10},
-		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Rarely: 3600},
+			Account: store.Jobs.Account, Interval: 10 * time.Second},
+		{Name: "ended jobs", Keys: reconcile.One, Do: forget, Interval: time.Hour},
 	}
 }
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
@@ -21,7 +21,7 @@ const associationDelivery = 10 * time.Minute
 // associationLoop starts the executions of associations. An execution is a command.
 func (s *service) associationLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-associations", Do: s.associate, Rarely: 15,
+		Name: "ssm-associations", Do: s.associate, Interval: 15 * time.Second,
 		Keys: func(v store.View) iter.Seq[string] {
 			return keysOf(store.SSMAssociations.List(v), func(a *model.SSMAssociation) string { return a.ID })
 		},

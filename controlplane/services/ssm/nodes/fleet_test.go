@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 	"github.com/micacloud/mica/internal/guest/guestexec/guestexectest"

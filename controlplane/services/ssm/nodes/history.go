@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -29,7 +29,7 @@ func finished(o model.Owned) string   { return store.Key("yes", o.Account, o.Reg
 // historyLoop deletes old commands and sessions. Its keys are ownerKeys.
 func historyLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-history", Rarely: 3600,
+		Name: "ssm-history", Interval: time.Hour,
 		Keys: func(v store.View) iter.Seq[string] {
 			owners := map[string]bool{}
 			for cmd := range store.Commands.List(v) {

@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
@@ -64,7 +64,7 @@ func (t *turns) release(inv *model.Invocation) {
 // invocationLoop takes each invocation that is in progress through its steps.
 func (s *service) invocationLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-invocations", Do: s.invoke, Rarely: 30, Workers: pollWorkers,
+		Name: "ssm-invocations", Do: s.invoke, Interval: 30 * time.Second, Workers: pollWorkers,
 		Account: store.Invocations.Account, Timeout: 2 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			return keysOf(store.InvocationsByStatus.Prefix(v, string(model.RunInProgress)), func(inv *model.Invocation) string { return inv.ID })

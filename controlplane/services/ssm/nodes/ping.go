@@ -7,9 +7,9 @@ import (
 	"maps"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/ssm/guest"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -22,7 +22,7 @@ const pingEvery = 5 * time.Minute
 // pingLoop keeps a ManagedNode for each instance whose role allows management.
 func (s *service) pingLoop() reconcile.Loop {
 	return reconcile.Loop{
-		Name: "ssm-ping", Do: s.ping, Rarely: 10, Workers: 8,
+		Name: "ssm-ping", Do: s.ping, Interval: 10 * time.Second, Workers: 8,
 		Account: store.Instances.Account, Timeout: 3 * callTimeout,
 		Keys: func(v store.View) iter.Seq[string] {
 			keys := map[string]bool{}

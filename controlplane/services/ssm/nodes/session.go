@@ -13,10 +13,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/services/ssm/document"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/datachannel"
@@ -157,7 +157,7 @@ func (s *service) sessionLoop() reconcile.Loop {
 		return row != nil && !relayed && (row.Status == ssm.SessionStatusConnected || now.Sub(row.Started) > tokenLife)
 	}
 	return reconcile.Loop{
-		Name: "ssm-sessions", Rarely: 15,
+		Name: "ssm-sessions", Interval: 15 * time.Second,
 		Keys: func(v store.View) iter.Seq[string] {
 			return keysOf(store.SSMSessionsByEnded.Prefix(v, "no"), func(r *model.SSMSession) string { return r.ID })
 		},

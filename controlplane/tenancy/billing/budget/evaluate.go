@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -69,7 +69,7 @@ func act(tx *store.Tx, b model.Budget, s Status) error {
 // Loop evaluates each budget about once a minute.
 func Loop(operator string) reconcile.Loop {
 	return reconcile.Loop{
-		Name: "budgets", Rarely: 60, Keys: activeKeys,
+		Name: "budgets", Interval: time.Minute, Keys: activeKeys,
 		Do: func(ctx context.Context, db store.DB, key string, _ time.Time) (time.Duration, error) {
 			run := func(tx *store.Tx) error { return evaluate(tx, key, operator) }
 			// Almost every evaluation changes nothing, and should not make other updates wait while it reads the ledger.

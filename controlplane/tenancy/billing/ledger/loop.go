@@ -6,17 +6,18 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/compute/reconcile"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Loop closes each hour for all accounts. lease is the time after which a silent host is marked as down.
 func Loop(lease time.Duration) reconcile.Loop {
 	c := &closer{patience: 2 * lease}
 	return reconcile.Loop{
-		Name: "ledger", Keys: reconcile.One, Do: c.do, Rarely: 60,
-		Timeout: 30 * time.Minute, Backoff: [2]time.Duration{time.Second, time.Minute},
+		Name: "ledger", Keys: reconcile.One, Do: c.do, Interval: time.Minute,
+		Timeout: 30 * time.Minute, Backoff: backoff.Between(time.Second, time.Minute),
 	}
 }
 

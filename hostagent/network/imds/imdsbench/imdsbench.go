@@ -20,6 +20,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/internal/nstest"
 	"github.com/micacloud/mica/hostagent/network/imds"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -163,10 +164,8 @@ func token(ctx context.Context, guest *nstest.NS) (string, error) {
 			return string(b), err
 		}
 		last = err
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 20*time.Millisecond) {
 			return "", ctx.Err()
-		case <-time.After(20 * time.Millisecond):
 		}
 	}
 	return "", last

@@ -17,8 +17,10 @@ import (
 
 	"github.com/micacloud/mica/controlplane/compute/dispatch"
 	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -47,7 +49,7 @@ func Agents(ctx context.Context, dir string, n int, span time.Duration) (Result,
 	d := &dispatch.Server{DB: node, Log: slog.New(slog.DiscardHandler), Name: "bench", Lease: lease}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	go d.Watch(ctx)
+	go reconcile.Runner{DB: d.DB, Log: d.Log}.Run(ctx, d.LeaseLoop())
 	l := bufconn.Listen(16 << 10)
 	// Small buffers: the agents' ends are in this process, too.
 	web := grpc.NewServer(grpc.ReadBufferSize(2<<10), grpc.WriteBufferSize(2<<10))
@@ -72,10 +74,8 @@ func Agents(ctx context.Context, dir string, n int, span time.Duration) (Result,
 		return Result{}, err
 	}
 	entries, cpu := node.Status().Last, used()
-	select {
-	case <-ctx.Done():
+	if !backoff.Sleep(ctx, span) {
 		return Result{}, ctx.Err()
-	case <-time.After(span):
 	}
 	out := Result{Agents: n, Share: (used() - cpu).Seconds() / span.Seconds(), Entries: node.Status().Last - entries, Beats: int64(float64(n) * span.Seconds() / (lease / 4).Seconds())}
 	up := 0

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // Throttle slows down repeated attempts at a password or code. It is in the memory of the leader, which checks them all.
@@ -41,7 +42,7 @@ func (g *Throttle) Begin(whose string, now time.Time) error {
 			"Too many incorrect passwords or MFA codes. Try again in %v.", one.until.Sub(now).Round(time.Second))
 	}
 	if one.wrong++; one.wrong >= freeGuesses {
-		one.until = now.Add(min(firstPause<<min(one.wrong-freeGuesses, 10), longestPause))
+		one.until = now.Add(backoff.Between(firstPause, longestPause).After(one.wrong - freeGuesses + 1))
 	}
 	return nil
 }

@@ -1,0 +1,31 @@
+// Package unitflag gives flags the grammar of package units.
+package unitflag
+
+import (
+	"github.com/spf13/pflag"
+
+	"github.com/micacloud/mica/internal/base/units"
+)
+
+// Extend makes all duration flags of a set accept what units.ParseDuration reads. Their values still print in Go's form,
+// which earlier releases read from stored settings.
+func Extend(flags *pflag.FlagSet) {
+	flags.VisitAll(func(f *pflag.Flag) {
+		if _, done := f.Value.(duration); done || f.Value.Type() != "duration" {
+			return
+		}
+		if f.Value = (duration{f.Value}); f.DefValue == "0s" {
+			f.DefValue = "0" // so that the help shows no default
+		}
+	})
+}
+
+type duration struct{ pflag.Value }
+
+func (d duration) Set(text string) error {
+	value, err := units.ParseDuration(text)
+	if err != nil {
+		return err
+	}
+	return d.Value.Set(value.String())
+}

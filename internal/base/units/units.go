@@ -1,0 +1,95 @@
+// Package units reads the durations, sizes and amounts that people type, in flags, settings, tags and forms.
+package units
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Day is 24 hours.
+const Day = 24 * time.Hour
+
+var (
+	// ErrDuration is the error for a text that is not a duration.
+	ErrDuration = errors.New("expected a duration with a unit, such as 30m, 8h or 2d")
+
+	durationPart  = regexp.MustCompile(`^(\d+(?:\.\d+)?)\s*([a-z]+)\s*`)
+	durationUnits = map[string]time.Duration{
+		"ms": time.Millisecond,
+		"s":  time.Second, "sec": time.Second, "second": time.Second, "seconds": time.Second,
+		"m": time.Minute, "min": time.Minute, "mins": time.Minute, "minute": time.Minute, "minutes": time.Minute,
+		"h": time.Hour, "hr": time.Hour, "hrs": time.Hour, "hour": time.Hour, "hours": time.Hour,
+		"d": Day, "day": Day, "days": Day,
+		"w": 7 * Day, "week": 7 * Day, "weeks": 7 * Day,
+		"y": 365 * Day, "year": 365 * Day, "years": 365 * Day,
+	}
+)
+
+// ParseDuration reads a duration such as "90m", "1h30m", "1.5 hours" or "2d". It also reads all that time.ParseDuration
+// reads, such as "0" and "-5s". A duration beyond 292 years becomes the longest time.Duration.
+func ParseDuration(text string) (time.Duration, error) {
+	rest := strings.ToLower(strings.TrimSpace(text))
+	if d, err := time.ParseDuration(rest); err == nil {
+		return d, nil
+	}
+
+	total := 0.0
+	for {
+		part := durationPart.FindStringSubmatch(rest)
+		if part == nil || durationUnits[part[2]] == 0 {
+			return 0, ErrDuration
+		}
+		n, _ := strconv.ParseFloat(part[1], 64) // an overflow is +Inf
+		total += n * float64(durationUnits[part[2]])
+
+		if rest = rest[len(part[0]):]; rest == "" {
+			break
+		}
+	}
+	if total >= math.MaxInt64 {
+		return math.MaxInt64, nil
+	}
+	return time.Duration(math.Round(total)), nil
+}
+
+// FormatDuration writes whole seconds in a form that ParseDuration reads, such as "1d12h". Zero is the empty string.
+func FormatDuration(d time.Duration) (text string) {
+	for _, name := range []string{"d", "h", "m", "s"} {
+		unit := durationUnits[name]
+		if n := int64(d / unit); n > 0 {
+			text, d = text+strconv.FormatInt(n, 10)+name, d%unit
+		}
+	}
+	return text
+}
+
+var sizePattern = regexp.MustCompile(`^(\d{1,9}(?:\.\d+)?)\s*([MGT])(?:I?B|I)?$`)
+
+// ParseMiB reads a size such as 512M, 6G, 1.5GiB or "6 GB", and rounds it up to MiB. All units are powers of 1024.
+func ParseMiB(text string) (int64, error) {
+	if m := sizePattern.FindStringSubmatch(strings.ToUpper(strings.TrimSpace(text))); m != nil {
+		if n, _ := strconv.ParseFloat(m[1], 64); n > 0 { // the pattern allows only numbers
+			return int64(math.Ceil(n * map[string]float64{"M": 1, "G": 1 << 10, "T": 1 << 20}[m[2]])), nil
+		}
+	}
+	return 0, fmt.Errorf("%q is not a positive size with a unit, such as 512M or 6G", text)
+}
+
+// ParseAmount reads an amount of money without a currency. It accepts a decimal comma, unless that could separate thousands.
+func ParseAmount(text string) (float64, error) {
+	number := strings.TrimSpace(text)
+	if whole, fraction, found := strings.Cut(number, ","); found && (whole == "0" || len(fraction) != 3) {
+		number = whole + "." + fraction
+	}
+
+	x, err := strconv.ParseFloat(number, 64)
+	if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
+		return 0, fmt.Errorf("%q is not a number without a currency or thousands separator, such as 12.50", text)
+	}
+	return x, nil
+}
