@@ -32,7 +32,7 @@ type AcceleratorTotalMemoryMiBRequest struct {
 type AcceptVpcEndpointConnectionsRequest struct {
 	DryRun         *bool
 	ServiceId      *string
-	VpcEndpointIds []string
+	VpcEndpointIds []string `wire:"VpcEndpointId"`
 }
 
 // AcceptVpcEndpointConnectionsResult is the structure of that name in the model.
@@ -131,7 +131,7 @@ type AllocateAddressRequest struct {
 	PublicIpv4Pool        *string
 	NetworkBorderGroup    *string
 	CustomerOwnedIpv4Pool *string
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	DryRun                *bool
 }
 
@@ -150,11 +150,11 @@ type AllocateAddressResult struct {
 // AllocateHostsRequest is the structure of that name in the model.
 type AllocateHostsRequest struct {
 	InstanceFamily     *string
-	TagSpecifications  []*TagSpecification
+	TagSpecifications  []*TagSpecification `wire:"TagSpecification"`
 	HostRecovery       *string
 	OutpostArn         *string
 	HostMaintenance    *string
-	AssetIds           []string
+	AssetIds           []string `wire:"AssetId"`
 	AvailabilityZoneId *string
 	AutoPlacement      *string
 	ClientToken        *string
@@ -262,7 +262,7 @@ type ApplicationStatusSummary struct {
 type ApplySecurityGroupsToClientVpnTargetNetworkRequest struct {
 	ClientVpnEndpointId *string
 	VpcId               *string
-	SecurityGroupIds    []string
+	SecurityGroupIds    []string `wire:"SecurityGroupId"`
 	DryRun              *bool
 }
 
@@ -274,7 +274,7 @@ type ApplySecurityGroupsToClientVpnTargetNetworkResult struct {
 // AssignIpv6AddressesRequest is the structure of that name in the model.
 type AssignIpv6AddressesRequest struct {
 	Ipv6PrefixCount    *int64
-	Ipv6Prefixes       []string
+	Ipv6Prefixes       []string `wire:"Ipv6Prefix"`
 	NetworkInterfaceId *string
 	Ipv6Addresses      []string
 	Ipv6AddressCount   *int64
@@ -289,10 +289,10 @@ type AssignIpv6AddressesResult struct {
 
 // AssignPrivateIpAddressesRequest is the structure of that name in the model.
 type AssignPrivateIpAddressesRequest struct {
-	Ipv4Prefixes                   []string
+	Ipv4Prefixes                   []string `wire:"Ipv4Prefix"`
 	Ipv4PrefixCount                *int64
 	NetworkInterfaceId             *string
-	PrivateIpAddresses             []string
+	PrivateIpAddresses             []string `wire:"PrivateIpAddress"`
 	SecondaryPrivateIpAddressCount *int64
 	AllowReassignment              *bool
 }
@@ -507,7 +507,7 @@ type AuthorizeClientVpnIngressResult struct {
 
 // AuthorizeSecurityGroupEgressRequest is the structure of that name in the model.
 type AuthorizeSecurityGroupEgressRequest struct {
-	TagSpecifications          []*TagSpecification
+	TagSpecifications          []*TagSpecification `wire:"TagSpecification"`
 	DryRun                     *bool
 	GroupId                    *string
 	SourceSecurityGroupName    *string
@@ -536,7 +536,7 @@ type AuthorizeSecurityGroupIngressRequest struct {
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
 	ToPort                     *int64
-	TagSpecifications          []*TagSpecification
+	TagSpecifications          []*TagSpecification `wire:"TagSpecification"`
 	DryRun                     *bool
 }
 
@@ -673,7 +673,7 @@ type CancelSpotFleetRequestsErrorItem struct {
 // CancelSpotFleetRequestsRequest is the structure of that name in the model.
 type CancelSpotFleetRequestsRequest struct {
 	DryRun              *bool
-	SpotFleetRequestIds []string
+	SpotFleetRequestIds []string `wire:"SpotFleetRequestId"`
 	TerminateInstances  *bool
 }
 
@@ -693,7 +693,7 @@ type CancelSpotFleetRequestsSuccessItem struct {
 // CancelSpotInstanceRequestsRequest is the structure of that name in the model.
 type CancelSpotInstanceRequestsRequest struct {
 	DryRun                 *bool
-	SpotInstanceRequestIds []string
+	SpotInstanceRequestIds []string `wire:"SpotInstanceRequestId"`
 }
 
 // CancelSpotInstanceRequestsResult is the structure of that name in the model.
@@ -1053,7 +1053,7 @@ type CopyImageRequest struct {
 	SourceRegion          *string
 	DestinationOutpostArn *string
 	CopyImageTags         *bool
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	DryRun                *bool
 }
 
@@ -1072,7 +1072,7 @@ type CopySnapshotRequest struct {
 	PresignedUrl          *string
 	SourceRegion          *string
 	SourceSnapshotId      *string
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	DryRun                *bool
 }
 
@@ -1100,12 +1100,12 @@ type CpuOptionsRequest struct {
 
 // CpuPerformanceFactor is the structure of that name in the model.
 type CpuPerformanceFactor struct {
-	References []*PerformanceFactorReference `xml:"referenceSet>item"`
+	References []*PerformanceFactorReference `xml:"referenceSet>item" wire:"ReferenceSet"`
 }
 
 // CpuPerformanceFactorRequest is the structure of that name in the model.
 type CpuPerformanceFactorRequest struct {
-	References []*PerformanceFactorReferenceRequest
+	References []*PerformanceFactorReferenceRequest `wire:"Reference"`
 }
 
 // CreateCapacityReservationRequest is the structure of that name in the model.
@@ -1137,7 +1137,7 @@ type CreateCapacityReservationResult struct {
 type CreateClientVpnEndpointRequest struct {
 	ClientCidrBlock            *string
 	ServerCertificateArn       *string
-	AuthenticationOptions      []*ClientVpnAuthenticationRequest
+	AuthenticationOptions      []*ClientVpnAuthenticationRequest `wire:"Authentication"`
 	ConnectionLogOptions       *ConnectionLogOptions
 	DnsServers                 []string
 	TransportProtocol          *string
@@ -1146,8 +1146,8 @@ type CreateClientVpnEndpointRequest struct {
 	SplitTunnel                *bool
 	DryRun                     *bool
 	ClientToken                *string
-	TagSpecifications          []*TagSpecification
-	SecurityGroupIds           []string
+	TagSpecifications          []*TagSpecification `wire:"TagSpecification"`
+	SecurityGroupIds           []string            `wire:"SecurityGroupId"`
 	VpcId                      *string
 	SessionTimeoutHours        *int64
 	ClientLoginBannerOptions   *ClientLoginBannerOptions
@@ -1181,7 +1181,7 @@ type CreateCustomerGatewayRequest struct {
 	BgpAsn            *int64
 	PublicIp          *string
 	Type              *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DeviceName        *string
 	IpAddress         *string
 	BgpAsnExtended    *int64
@@ -1218,8 +1218,8 @@ type CreateDefaultVpcResult struct {
 
 // CreateDhcpOptionsRequest is the structure of that name in the model.
 type CreateDhcpOptionsRequest struct {
-	DhcpConfigurations []*NewDhcpConfiguration
-	TagSpecifications  []*TagSpecification
+	DhcpConfigurations []*NewDhcpConfiguration `wire:"DhcpConfiguration"`
+	TagSpecifications  []*TagSpecification     `wire:"TagSpecification"`
 	DryRun             *bool
 }
 
@@ -1233,7 +1233,7 @@ type CreateEgressOnlyInternetGatewayRequest struct {
 	ClientToken       *string
 	DryRun            *bool
 	VpcId             *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateEgressOnlyInternetGatewayResult is the structure of that name in the model.
@@ -1276,7 +1276,7 @@ type CreateFleetRequest struct {
 	ValidFrom                        *time.Time
 	ValidUntil                       *time.Time
 	ReplaceUnhealthyInstances        *bool
-	TagSpecifications                []*TagSpecification
+	TagSpecifications                []*TagSpecification `wire:"TagSpecification"`
 	Context                          *string
 }
 
@@ -1294,13 +1294,13 @@ type CreateFlowLogsRequest struct {
 	DeliverLogsPermissionArn *string
 	DeliverCrossAccountRole  *string
 	LogGroupName             *string
-	ResourceIds              []string
+	ResourceIds              []string `wire:"ResourceId"`
 	ResourceType             *string
 	TrafficType              *string
 	LogDestinationType       *string
 	LogDestination           *string
 	LogFormat                *string
-	TagSpecifications        []*TagSpecification
+	TagSpecifications        []*TagSpecification `wire:"TagSpecification"`
 	MaxAggregationInterval   *int64
 	DestinationOptions       *DestinationOptionsRequest
 }
@@ -1314,13 +1314,13 @@ type CreateFlowLogsResult struct {
 
 // CreateImageRequest is the structure of that name in the model.
 type CreateImageRequest struct {
-	TagSpecifications   []*TagSpecification
+	TagSpecifications   []*TagSpecification `wire:"TagSpecification"`
 	DryRun              *bool
 	InstanceId          *string
 	Name                *string
 	Description         *string
 	NoReboot            *bool
-	BlockDeviceMappings []*BlockDeviceMapping
+	BlockDeviceMappings []*BlockDeviceMapping `wire:"BlockDeviceMapping"`
 }
 
 // CreateImageResult is the structure of that name in the model.
@@ -1332,10 +1332,10 @@ type CreateImageResult struct {
 type CreateInstanceConnectEndpointRequest struct {
 	DryRun            *bool
 	SubnetId          *string
-	SecurityGroupIds  []string
+	SecurityGroupIds  []string `wire:"SecurityGroupId"`
 	PreserveClientIp  *bool
 	ClientToken       *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateInstanceConnectEndpointResult is the structure of that name in the model.
@@ -1346,7 +1346,7 @@ type CreateInstanceConnectEndpointResult struct {
 
 // CreateInternetGatewayRequest is the structure of that name in the model.
 type CreateInternetGatewayRequest struct {
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 }
 
@@ -1359,7 +1359,7 @@ type CreateInternetGatewayResult struct {
 type CreateKeyPairRequest struct {
 	KeyName           *string
 	KeyType           *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	KeyFormat         *string
 	DryRun            *bool
 }
@@ -1371,7 +1371,7 @@ type CreateLaunchTemplateRequest struct {
 	LaunchTemplateName *string
 	VersionDescription *string
 	LaunchTemplateData *RequestLaunchTemplateData
-	TagSpecifications  []*TagSpecification
+	TagSpecifications  []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateLaunchTemplateResult is the structure of that name in the model.
@@ -1402,9 +1402,9 @@ type CreateLaunchTemplateVersionResult struct {
 type CreateManagedPrefixListRequest struct {
 	DryRun            *bool
 	PrefixListName    *string
-	Entries           []*AddPrefixListEntry
+	Entries           []*AddPrefixListEntry `wire:"Entry"`
 	MaxEntries        *int64
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	AddressFamily     *string
 	ClientToken       *string
 }
@@ -1420,11 +1420,11 @@ type CreateNatGatewayRequest struct {
 	ClientToken                    *string
 	DryRun                         *bool
 	SubnetId                       *string
-	TagSpecifications              []*TagSpecification
+	TagSpecifications              []*TagSpecification `wire:"TagSpecification"`
 	ConnectivityType               *string
 	PrivateIpAddress               *string
-	SecondaryAllocationIds         []string
-	SecondaryPrivateIpAddresses    []string
+	SecondaryAllocationIds         []string `wire:"SecondaryAllocationId"`
+	SecondaryPrivateIpAddresses    []string `wire:"SecondaryPrivateIpAddress"`
 	SecondaryPrivateIpAddressCount *int64
 }
 
@@ -1444,13 +1444,13 @@ type CreateNetworkAclEntryRequest struct {
 	Egress        *bool
 	CidrBlock     *string
 	Ipv6CidrBlock *string
-	IcmpTypeCode  *IcmpTypeCode
+	IcmpTypeCode  *IcmpTypeCode `wire:"Icmp"`
 	PortRange     *PortRange
 }
 
 // CreateNetworkAclRequest is the structure of that name in the model.
 type CreateNetworkAclRequest struct {
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	ClientToken       *string
 	DryRun            *bool
 	VpcId             *string
@@ -1470,7 +1470,7 @@ type CreateNetworkInsightsPathRequest struct {
 	Destination         *string
 	Protocol            *string
 	DestinationPort     *int64
-	TagSpecifications   []*TagSpecification
+	TagSpecifications   []*TagSpecification `wire:"TagSpecification"`
 	DryRun              *bool
 	ClientToken         *string
 	FilterAtSource      *PathRequestFilter
@@ -1484,19 +1484,19 @@ type CreateNetworkInsightsPathResult struct {
 
 // CreateNetworkInterfaceRequest is the structure of that name in the model.
 type CreateNetworkInterfaceRequest struct {
-	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest
+	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest `wire:"Ipv4Prefix"`
 	Ipv4PrefixCount                 *int64
-	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest
+	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest `wire:"Ipv6Prefix"`
 	Ipv6PrefixCount                 *int64
 	InterfaceType                   *string
-	TagSpecifications               []*TagSpecification
+	TagSpecifications               []*TagSpecification `wire:"TagSpecification"`
 	ClientToken                     *string
 	EnablePrimaryIpv6               *bool
 	ConnectionTrackingSpecification *ConnectionTrackingSpecificationRequest
 	SubnetId                        *string
 	Description                     *string
 	PrivateIpAddress                *string
-	Groups                          []string
+	Groups                          []string `wire:"SecurityGroupId"`
 	PrivateIpAddresses              []*PrivateIpAddressSpecification
 	SecondaryPrivateIpAddressCount  *int64
 	Ipv6Addresses                   []*InstanceIpv6Address
@@ -1513,7 +1513,7 @@ type CreateNetworkInterfaceResult struct {
 // CreatePlacementGroupRequest is the structure of that name in the model.
 type CreatePlacementGroupRequest struct {
 	PartitionCount    *int64
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	SpreadLevel       *string
 	DryRun            *bool
 	GroupName         *string
@@ -1531,7 +1531,7 @@ type CreateReplaceRootVolumeTaskRequest struct {
 	SnapshotId               *string
 	ClientToken              *string
 	DryRun                   *bool
-	TagSpecifications        []*TagSpecification
+	TagSpecifications        []*TagSpecification `wire:"TagSpecification"`
 	ImageId                  *string
 	DeleteReplacedRootVolume *bool
 }
@@ -1568,7 +1568,7 @@ type CreateRouteResult struct {
 
 // CreateRouteTableRequest is the structure of that name in the model.
 type CreateRouteTableRequest struct {
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	ClientToken       *string
 	DryRun            *bool
 	VpcId             *string
@@ -1582,10 +1582,10 @@ type CreateRouteTableResult struct {
 
 // CreateSecurityGroupRequest is the structure of that name in the model.
 type CreateSecurityGroupRequest struct {
-	Description       *string
+	Description       *string `wire:"GroupDescription"`
 	GroupName         *string
 	VpcId             *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 }
 
@@ -1601,7 +1601,7 @@ type CreateSnapshotRequest struct {
 	Description       *string
 	OutpostArn        *string
 	VolumeId          *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 }
 
@@ -1610,7 +1610,7 @@ type CreateSnapshotsRequest struct {
 	Description           *string
 	InstanceSpecification *InstanceSpecification
 	OutpostArn            *string
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	DryRun                *bool
 	CopyTagsFromSource    *string
 }
@@ -1627,7 +1627,7 @@ type CreateSubnetCidrReservationRequest struct {
 	ReservationType   *string
 	Description       *string
 	DryRun            *bool
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateSubnetCidrReservationResult is the structure of that name in the model.
@@ -1637,7 +1637,7 @@ type CreateSubnetCidrReservationResult struct {
 
 // CreateSubnetRequest is the structure of that name in the model.
 type CreateSubnetRequest struct {
-	TagSpecifications  []*TagSpecification
+	TagSpecifications  []*TagSpecification `wire:"TagSpecification"`
 	AvailabilityZone   *string
 	AvailabilityZoneId *string
 	CidrBlock          *string
@@ -1660,14 +1660,14 @@ type CreateSubnetResult struct {
 // CreateTagsRequest is the structure of that name in the model.
 type CreateTagsRequest struct {
 	DryRun    *bool
-	Resources []string
-	Tags      []*Tag
+	Resources []string `wire:"ResourceId"`
+	Tags      []*Tag   `wire:"Tag"`
 }
 
 // CreateTrafficMirrorFilterRequest is the structure of that name in the model.
 type CreateTrafficMirrorFilterRequest struct {
 	Description       *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 	ClientToken       *string
 }
@@ -1692,7 +1692,7 @@ type CreateTrafficMirrorFilterRuleRequest struct {
 	Description           *string
 	DryRun                *bool
 	ClientToken           *string
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateTrafficMirrorFilterRuleResult is the structure of that name in the model.
@@ -1709,7 +1709,7 @@ type CreateTrafficMirrorSessionRequest struct {
 	SessionNumber         *int64
 	VirtualNetworkId      *int64
 	Description           *string
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	DryRun                *bool
 	ClientToken           *string
 }
@@ -1725,7 +1725,7 @@ type CreateTrafficMirrorTargetRequest struct {
 	NetworkInterfaceId     *string
 	NetworkLoadBalancerArn *string
 	Description            *string
-	TagSpecifications      []*TagSpecification
+	TagSpecifications      []*TagSpecification `wire:"TagSpecification"`
 	DryRun                 *bool
 	ClientToken            *string
 }
@@ -1759,7 +1759,7 @@ type CreateVolumeRequest struct {
 	Size               *int64
 	SnapshotId         *string
 	VolumeType         *string
-	TagSpecifications  []*TagSpecification
+	TagSpecifications  []*TagSpecification `wire:"TagSpecification"`
 	MultiAttachEnabled *bool
 	Throughput         *int64
 	ClientToken        *string
@@ -1772,7 +1772,7 @@ type CreateVpcBlockPublicAccessExclusionRequest struct {
 	SubnetId                     *string
 	VpcId                        *string
 	InternetGatewayExclusionMode *string
-	TagSpecifications            []*TagSpecification
+	TagSpecifications            []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateVpcBlockPublicAccessExclusionResult is the structure of that name in the model.
@@ -1787,14 +1787,14 @@ type CreateVpcEndpointRequest struct {
 	VpcId                *string
 	ServiceName          *string
 	PolicyDocument       *string
-	RouteTableIds        []string
-	SubnetIds            []string
-	SecurityGroupIds     []string
+	RouteTableIds        []string `wire:"RouteTableId"`
+	SubnetIds            []string `wire:"SubnetId"`
+	SecurityGroupIds     []string `wire:"SecurityGroupId"`
 	DnsOptions           *DnsOptionsSpecification
 	ClientToken          *string
 	PrivateDnsEnabled    *bool
-	TagSpecifications    []*TagSpecification
-	SubnetConfigurations []*SubnetConfiguration
+	TagSpecifications    []*TagSpecification    `wire:"TagSpecification"`
+	SubnetConfigurations []*SubnetConfiguration `wire:"SubnetConfiguration"`
 	ServiceRegion        *string
 }
 
@@ -1808,11 +1808,11 @@ type CreateVpcEndpointResult struct {
 type CreateVpcEndpointServiceConfigurationRequest struct {
 	DryRun                  *bool
 	AcceptanceRequired      *bool
-	NetworkLoadBalancerArns []string
-	SupportedIpAddressTypes []string
-	SupportedRegions        []string
+	NetworkLoadBalancerArns []string `wire:"NetworkLoadBalancerArn"`
+	SupportedIpAddressTypes []string `wire:"SupportedIpAddressType"`
+	SupportedRegions        []string `wire:"SupportedRegion"`
 	ClientToken             *string
-	TagSpecifications       []*TagSpecification
+	TagSpecifications       []*TagSpecification `wire:"TagSpecification"`
 }
 
 // CreateVpcEndpointServiceConfigurationResult is the structure of that name in the model.
@@ -1824,7 +1824,7 @@ type CreateVpcEndpointServiceConfigurationResult struct {
 // CreateVpcPeeringConnectionRequest is the structure of that name in the model.
 type CreateVpcPeeringConnectionRequest struct {
 	PeerRegion        *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 	VpcId             *string
 	PeerVpcId         *string
@@ -1846,7 +1846,7 @@ type CreateVpcRequest struct {
 	Ipv6IpamPoolId                  *string
 	Ipv6NetmaskLength               *int64
 	Ipv6CidrBlockNetworkBorderGroup *string
-	TagSpecifications               []*TagSpecification
+	TagSpecifications               []*TagSpecification `wire:"TagSpecification"`
 	DryRun                          *bool
 	InstanceTenancy                 *string
 	AmazonProvidedIpv6CidrBlock     *bool
@@ -1861,7 +1861,7 @@ type CreateVpcResult struct {
 type CreateVpnGatewayRequest struct {
 	AvailabilityZone  *string
 	Type              *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	AmazonSideAsn     *int64
 	DryRun            *bool
 }
@@ -1980,7 +1980,7 @@ type DeleteFleetSuccessItem struct {
 // DeleteFleetsRequest is the structure of that name in the model.
 type DeleteFleetsRequest struct {
 	DryRun             *bool
-	FleetIds           []string
+	FleetIds           []string `wire:"FleetId"`
 	TerminateInstances *bool
 }
 
@@ -1993,7 +1993,7 @@ type DeleteFleetsResult struct {
 // DeleteFlowLogsRequest is the structure of that name in the model.
 type DeleteFlowLogsRequest struct {
 	DryRun     *bool
-	FlowLogIds []string
+	FlowLogIds []string `wire:"FlowLogId"`
 }
 
 // DeleteFlowLogsResult is the structure of that name in the model.
@@ -2048,7 +2048,7 @@ type DeleteLaunchTemplateVersionsRequest struct {
 	DryRun             *bool
 	LaunchTemplateId   *string
 	LaunchTemplateName *string
-	Versions           []string
+	Versions           []string `wire:"LaunchTemplateVersion"`
 }
 
 // DeleteLaunchTemplateVersionsResponseErrorItem is the structure of that name in the model.
@@ -2202,8 +2202,8 @@ type DeleteSubnetRequest struct {
 // DeleteTagsRequest is the structure of that name in the model.
 type DeleteTagsRequest struct {
 	DryRun    *bool
-	Resources []string
-	Tags      []*Tag
+	Resources []string `wire:"ResourceId"`
+	Tags      []*Tag   `wire:"Tag"`
 }
 
 // DeleteTrafficMirrorFilterRequest is the structure of that name in the model.
@@ -2270,7 +2270,7 @@ type DeleteVpcBlockPublicAccessExclusionResult struct {
 // DeleteVpcEndpointServiceConfigurationsRequest is the structure of that name in the model.
 type DeleteVpcEndpointServiceConfigurationsRequest struct {
 	DryRun     *bool
-	ServiceIds []string
+	ServiceIds []string `wire:"ServiceId"`
 }
 
 // DeleteVpcEndpointServiceConfigurationsResult is the structure of that name in the model.
@@ -2281,7 +2281,7 @@ type DeleteVpcEndpointServiceConfigurationsResult struct {
 // DeleteVpcEndpointsRequest is the structure of that name in the model.
 type DeleteVpcEndpointsRequest struct {
 	DryRun         *bool
-	VpcEndpointIds []string
+	VpcEndpointIds []string `wire:"VpcEndpointId"`
 }
 
 // DeleteVpcEndpointsResult is the structure of that name in the model.
@@ -2338,7 +2338,7 @@ type DeregisterImageResult struct {
 // DescribeAccountAttributesRequest is the structure of that name in the model.
 type DescribeAccountAttributesRequest struct {
 	DryRun         *bool
-	AttributeNames []string
+	AttributeNames []string `wire:"AttributeName"`
 }
 
 // DescribeAccountAttributesResult is the structure of that name in the model.
@@ -2348,7 +2348,7 @@ type DescribeAccountAttributesResult struct {
 
 // DescribeAddressesAttributeRequest is the structure of that name in the model.
 type DescribeAddressesAttributeRequest struct {
-	AllocationIds []string
+	AllocationIds []string `wire:"AllocationId"`
 	Attribute     *string
 	NextToken     *string
 	MaxResults    *int64
@@ -2363,10 +2363,10 @@ type DescribeAddressesAttributeResult struct {
 
 // DescribeAddressesRequest is the structure of that name in the model.
 type DescribeAddressesRequest struct {
-	PublicIps     []string
+	PublicIps     []string `wire:"PublicIp"`
 	DryRun        *bool
-	Filters       []*Filter
-	AllocationIds []string
+	Filters       []*Filter `wire:"Filter"`
+	AllocationIds []string  `wire:"AllocationId"`
 }
 
 // DescribeAddressesResult is the structure of that name in the model.
@@ -2376,11 +2376,11 @@ type DescribeAddressesResult struct {
 
 // DescribeAvailabilityZonesRequest is the structure of that name in the model.
 type DescribeAvailabilityZonesRequest struct {
-	ZoneNames            []string
-	ZoneIds              []string
+	ZoneNames            []string `wire:"ZoneName"`
+	ZoneIds              []string `wire:"ZoneId"`
 	AllAvailabilityZones *bool
 	DryRun               *bool
-	Filters              []*Filter
+	Filters              []*Filter `wire:"Filter"`
 }
 
 // DescribeAvailabilityZonesResult is the structure of that name in the model.
@@ -2390,10 +2390,10 @@ type DescribeAvailabilityZonesResult struct {
 
 // DescribeCapacityReservationsRequest is the structure of that name in the model.
 type DescribeCapacityReservationsRequest struct {
-	CapacityReservationIds []string
+	CapacityReservationIds []string `wire:"CapacityReservationId"`
 	NextToken              *string
 	MaxResults             *int64
-	Filters                []*Filter
+	Filters                []*Filter `wire:"Filter"`
 	DryRun                 *bool
 }
 
@@ -2408,7 +2408,7 @@ type DescribeClientVpnAuthorizationRulesRequest struct {
 	ClientVpnEndpointId *string
 	DryRun              *bool
 	NextToken           *string
-	Filters             []*Filter
+	Filters             []*Filter `wire:"Filter"`
 	MaxResults          *int64
 }
 
@@ -2421,7 +2421,7 @@ type DescribeClientVpnAuthorizationRulesResult struct {
 // DescribeClientVpnConnectionsRequest is the structure of that name in the model.
 type DescribeClientVpnConnectionsRequest struct {
 	ClientVpnEndpointId *string
-	Filters             []*Filter
+	Filters             []*Filter `wire:"Filter"`
 	NextToken           *string
 	MaxResults          *int64
 	DryRun              *bool
@@ -2435,10 +2435,10 @@ type DescribeClientVpnConnectionsResult struct {
 
 // DescribeClientVpnEndpointsRequest is the structure of that name in the model.
 type DescribeClientVpnEndpointsRequest struct {
-	ClientVpnEndpointIds []string
+	ClientVpnEndpointIds []string `wire:"ClientVpnEndpointId"`
 	MaxResults           *int64
 	NextToken            *string
-	Filters              []*Filter
+	Filters              []*Filter `wire:"Filter"`
 	DryRun               *bool
 }
 
@@ -2451,7 +2451,7 @@ type DescribeClientVpnEndpointsResult struct {
 // DescribeClientVpnRoutesRequest is the structure of that name in the model.
 type DescribeClientVpnRoutesRequest struct {
 	ClientVpnEndpointId *string
-	Filters             []*Filter
+	Filters             []*Filter `wire:"Filter"`
 	MaxResults          *int64
 	NextToken           *string
 	DryRun              *bool
@@ -2469,7 +2469,7 @@ type DescribeClientVpnTargetNetworksRequest struct {
 	AssociationIds      []string
 	MaxResults          *int64
 	NextToken           *string
-	Filters             []*Filter
+	Filters             []*Filter `wire:"Filter"`
 	DryRun              *bool
 }
 
@@ -2481,8 +2481,8 @@ type DescribeClientVpnTargetNetworksResult struct {
 
 // DescribeCustomerGatewaysRequest is the structure of that name in the model.
 type DescribeCustomerGatewaysRequest struct {
-	CustomerGatewayIds []string
-	Filters            []*Filter
+	CustomerGatewayIds []string  `wire:"CustomerGatewayId"`
+	Filters            []*Filter `wire:"Filter"`
 	DryRun             *bool
 }
 
@@ -2493,11 +2493,11 @@ type DescribeCustomerGatewaysResult struct {
 
 // DescribeDhcpOptionsRequest is the structure of that name in the model.
 type DescribeDhcpOptionsRequest struct {
-	DhcpOptionsIds []string
+	DhcpOptionsIds []string `wire:"DhcpOptionsId"`
 	NextToken      *string
 	MaxResults     *int64
 	DryRun         *bool
-	Filters        []*Filter
+	Filters        []*Filter `wire:"Filter"`
 }
 
 // DescribeDhcpOptionsResult is the structure of that name in the model.
@@ -2509,10 +2509,10 @@ type DescribeDhcpOptionsResult struct {
 // DescribeEgressOnlyInternetGatewaysRequest is the structure of that name in the model.
 type DescribeEgressOnlyInternetGatewaysRequest struct {
 	DryRun                       *bool
-	EgressOnlyInternetGatewayIds []string
+	EgressOnlyInternetGatewayIds []string `wire:"EgressOnlyInternetGatewayId"`
 	MaxResults                   *int64
 	NextToken                    *string
-	Filters                      []*Filter
+	Filters                      []*Filter `wire:"Filter"`
 }
 
 // DescribeEgressOnlyInternetGatewaysResult is the structure of that name in the model.
@@ -2524,8 +2524,8 @@ type DescribeEgressOnlyInternetGatewaysResult struct {
 // DescribeExportImageTasksRequest is the structure of that name in the model.
 type DescribeExportImageTasksRequest struct {
 	DryRun             *bool
-	Filters            []*Filter
-	ExportImageTaskIds []string
+	Filters            []*Filter `wire:"Filter"`
+	ExportImageTaskIds []string  `wire:"ExportImageTaskId"`
 	MaxResults         *int64
 	NextToken          *string
 }
@@ -2538,8 +2538,8 @@ type DescribeExportImageTasksResult struct {
 
 // DescribeFastLaunchImagesRequest is the structure of that name in the model.
 type DescribeFastLaunchImagesRequest struct {
-	ImageIds   []string
-	Filters    []*Filter
+	ImageIds   []string  `wire:"ImageId"`
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 	DryRun     *bool
@@ -2582,7 +2582,7 @@ type DescribeFastSnapshotRestoreSuccessItem struct {
 
 // DescribeFastSnapshotRestoresRequest is the structure of that name in the model.
 type DescribeFastSnapshotRestoresRequest struct {
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 	DryRun     *bool
@@ -2608,7 +2608,7 @@ type DescribeFleetInstancesRequest struct {
 	MaxResults *int64
 	NextToken  *string
 	FleetId    *string
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 }
 
 // DescribeFleetInstancesResult is the structure of that name in the model.
@@ -2632,8 +2632,8 @@ type DescribeFleetsRequest struct {
 	DryRun     *bool
 	MaxResults *int64
 	NextToken  *string
-	FleetIds   []string
-	Filters    []*Filter
+	FleetIds   []string  `wire:"FleetId"`
+	Filters    []*Filter `wire:"Filter"`
 }
 
 // DescribeFleetsResult is the structure of that name in the model.
@@ -2646,7 +2646,7 @@ type DescribeFleetsResult struct {
 type DescribeFlowLogsRequest struct {
 	DryRun     *bool
 	Filter     []*Filter
-	FlowLogIds []string
+	FlowLogIds []string `wire:"FlowLogId"`
 	MaxResults *int64
 	NextToken  *string
 }
@@ -2659,7 +2659,7 @@ type DescribeFlowLogsResult struct {
 
 // DescribeHostsRequest is the structure of that name in the model.
 type DescribeHostsRequest struct {
-	HostIds    []string
+	HostIds    []string `wire:"HostId"`
 	NextToken  *string
 	MaxResults *int64
 	Filter     []*Filter
@@ -2673,8 +2673,8 @@ type DescribeHostsResult struct {
 
 // DescribeIamInstanceProfileAssociationsRequest is the structure of that name in the model.
 type DescribeIamInstanceProfileAssociationsRequest struct {
-	AssociationIds []string
-	Filters        []*Filter
+	AssociationIds []string  `wire:"AssociationId"`
+	Filters        []*Filter `wire:"Filter"`
 	MaxResults     *int64
 	NextToken      *string
 }
@@ -2694,15 +2694,15 @@ type DescribeImageAttributeRequest struct {
 
 // DescribeImagesRequest is the structure of that name in the model.
 type DescribeImagesRequest struct {
-	ExecutableUsers   []string
-	ImageIds          []string
-	Owners            []string
+	ExecutableUsers   []string `wire:"ExecutableBy"`
+	ImageIds          []string `wire:"ImageId"`
+	Owners            []string `wire:"Owner"`
 	IncludeDeprecated *bool
 	IncludeDisabled   *bool
 	MaxResults        *int64
 	NextToken         *string
 	DryRun            *bool
-	Filters           []*Filter
+	Filters           []*Filter `wire:"Filter"`
 }
 
 // DescribeImagesResult is the structure of that name in the model.
@@ -2715,7 +2715,7 @@ type DescribeImagesResult struct {
 type DescribeImportImageTasksRequest struct {
 	DryRun        *bool
 	Filters       []*Filter
-	ImportTaskIds []string
+	ImportTaskIds []string `wire:"ImportTaskId"`
 	MaxResults    *int64
 	NextToken     *string
 }
@@ -2730,7 +2730,7 @@ type DescribeImportImageTasksResult struct {
 type DescribeImportSnapshotTasksRequest struct {
 	DryRun        *bool
 	Filters       []*Filter
-	ImportTaskIds []string
+	ImportTaskIds []string `wire:"ImportTaskId"`
 	MaxResults    *int64
 	NextToken     *string
 }
@@ -2753,8 +2753,8 @@ type DescribeInstanceConnectEndpointsRequest struct {
 	DryRun                     *bool
 	MaxResults                 *int64
 	NextToken                  *string
-	Filters                    []*Filter
-	InstanceConnectEndpointIds []string
+	Filters                    []*Filter `wire:"Filter"`
+	InstanceConnectEndpointIds []string  `wire:"InstanceConnectEndpointId"`
 }
 
 // DescribeInstanceConnectEndpointsResult is the structure of that name in the model.
@@ -2766,8 +2766,8 @@ type DescribeInstanceConnectEndpointsResult struct {
 // DescribeInstanceCreditSpecificationsRequest is the structure of that name in the model.
 type DescribeInstanceCreditSpecificationsRequest struct {
 	DryRun      *bool
-	Filters     []*Filter
-	InstanceIds []string
+	Filters     []*Filter `wire:"Filter"`
+	InstanceIds []string  `wire:"InstanceId"`
 	MaxResults  *int64
 	NextToken   *string
 }
@@ -2780,12 +2780,12 @@ type DescribeInstanceCreditSpecificationsResult struct {
 
 // DescribeInstanceStatusRequest is the structure of that name in the model.
 type DescribeInstanceStatusRequest struct {
-	InstanceIds             []string
+	InstanceIds             []string `wire:"InstanceId"`
 	MaxResults              *int64
 	NextToken               *string
 	IncludeManagedResources *bool
 	DryRun                  *bool
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 	IncludeAllInstances     *bool
 }
 
@@ -2800,9 +2800,9 @@ type DescribeInstanceTopologyRequest struct {
 	DryRun      *bool
 	NextToken   *string
 	MaxResults  *int64
-	InstanceIds []string
-	GroupNames  []string
-	Filters     []*Filter
+	InstanceIds []string  `wire:"InstanceId"`
+	GroupNames  []string  `wire:"GroupName"`
+	Filters     []*Filter `wire:"Filter"`
 }
 
 // DescribeInstanceTopologyResult is the structure of that name in the model.
@@ -2815,7 +2815,7 @@ type DescribeInstanceTopologyResult struct {
 type DescribeInstanceTypeOfferingsRequest struct {
 	DryRun       *bool
 	LocationType *string
-	Filters      []*Filter
+	Filters      []*Filter `wire:"Filter"`
 	MaxResults   *int64
 	NextToken    *string
 }
@@ -2829,8 +2829,8 @@ type DescribeInstanceTypeOfferingsResult struct {
 // DescribeInstanceTypesRequest is the structure of that name in the model.
 type DescribeInstanceTypesRequest struct {
 	DryRun                     *bool
-	InstanceTypes              []string
-	Filters                    []*Filter
+	InstanceTypes              []string  `wire:"InstanceType"`
+	Filters                    []*Filter `wire:"Filter"`
 	MaxResults                 *int64
 	NextToken                  *string
 	IncludeUnsupportedInRegion *bool
@@ -2844,10 +2844,10 @@ type DescribeInstanceTypesResult struct {
 
 // DescribeInstancesRequest is the structure of that name in the model.
 type DescribeInstancesRequest struct {
-	InstanceIds             []string
+	InstanceIds             []string `wire:"InstanceId"`
 	IncludeManagedResources *bool
 	DryRun                  *bool
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 	NextToken               *string
 	MaxResults              *int64
 }
@@ -2863,8 +2863,8 @@ type DescribeInternetGatewaysRequest struct {
 	NextToken          *string
 	MaxResults         *int64
 	DryRun             *bool
-	InternetGatewayIds []string
-	Filters            []*Filter
+	InternetGatewayIds []string  `wire:"InternetGatewayId"`
+	Filters            []*Filter `wire:"Filter"`
 }
 
 // DescribeInternetGatewaysResult is the structure of that name in the model.
@@ -2875,11 +2875,11 @@ type DescribeInternetGatewaysResult struct {
 
 // DescribeIpv6PoolsRequest is the structure of that name in the model.
 type DescribeIpv6PoolsRequest struct {
-	PoolIds    []string
+	PoolIds    []string `wire:"PoolId"`
 	NextToken  *string
 	MaxResults *int64
 	DryRun     *bool
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 }
 
 // DescribeIpv6PoolsResult is the structure of that name in the model.
@@ -2890,11 +2890,11 @@ type DescribeIpv6PoolsResult struct {
 
 // DescribeKeyPairsRequest is the structure of that name in the model.
 type DescribeKeyPairsRequest struct {
-	KeyNames         []string
-	KeyPairIds       []string
+	KeyNames         []string `wire:"KeyName"`
+	KeyPairIds       []string `wire:"KeyPairId"`
 	IncludePublicKey *bool
 	DryRun           *bool
-	Filters          []*Filter
+	Filters          []*Filter `wire:"Filter"`
 }
 
 // DescribeKeyPairsResult is the structure of that name in the model.
@@ -2907,12 +2907,12 @@ type DescribeLaunchTemplateVersionsRequest struct {
 	DryRun                  *bool
 	LaunchTemplateId        *string
 	LaunchTemplateName      *string
-	Versions                []string
+	Versions                []string `wire:"LaunchTemplateVersion"`
 	MinVersion              *string
 	MaxVersion              *string
 	NextToken               *string
 	MaxResults              *int64
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 	ResolveAlias            *bool
 	IncludeManagedResources *bool
 }
@@ -2926,9 +2926,9 @@ type DescribeLaunchTemplateVersionsResult struct {
 // DescribeLaunchTemplatesRequest is the structure of that name in the model.
 type DescribeLaunchTemplatesRequest struct {
 	DryRun                  *bool
-	LaunchTemplateIds       []string
-	LaunchTemplateNames     []string
-	Filters                 []*Filter
+	LaunchTemplateIds       []string  `wire:"LaunchTemplateId"`
+	LaunchTemplateNames     []string  `wire:"LaunchTemplateName"`
+	Filters                 []*Filter `wire:"Filter"`
 	NextToken               *string
 	MaxResults              *int64
 	IncludeManagedResources *bool
@@ -2942,8 +2942,8 @@ type DescribeLaunchTemplatesResult struct {
 
 // DescribeLocalGatewaysRequest is the structure of that name in the model.
 type DescribeLocalGatewaysRequest struct {
-	LocalGatewayIds []string
-	Filters         []*Filter
+	LocalGatewayIds []string  `wire:"LocalGatewayId"`
+	Filters         []*Filter `wire:"Filter"`
 	MaxResults      *int64
 	NextToken       *string
 	DryRun          *bool
@@ -2957,10 +2957,10 @@ type DescribeLocalGatewaysResult struct {
 
 // DescribeLockedSnapshotsRequest is the structure of that name in the model.
 type DescribeLockedSnapshotsRequest struct {
-	Filters     []*Filter
+	Filters     []*Filter `wire:"Filter"`
 	MaxResults  *int64
 	NextToken   *string
-	SnapshotIds []string
+	SnapshotIds []string `wire:"SnapshotId"`
 	DryRun      *bool
 }
 
@@ -2973,10 +2973,10 @@ type DescribeLockedSnapshotsResult struct {
 // DescribeManagedPrefixListsRequest is the structure of that name in the model.
 type DescribeManagedPrefixListsRequest struct {
 	DryRun        *bool
-	Filters       []*Filter
+	Filters       []*Filter `wire:"Filter"`
 	MaxResults    *int64
 	NextToken     *string
-	PrefixListIds []string
+	PrefixListIds []string `wire:"PrefixListId"`
 }
 
 // DescribeManagedPrefixListsResult is the structure of that name in the model.
@@ -2990,7 +2990,7 @@ type DescribeNatGatewaysRequest struct {
 	DryRun        *bool
 	Filter        []*Filter
 	MaxResults    *int64
-	NatGatewayIds []string
+	NatGatewayIds []string `wire:"NatGatewayId"`
 	NextToken     *string
 }
 
@@ -3005,8 +3005,8 @@ type DescribeNetworkAclsRequest struct {
 	NextToken     *string
 	MaxResults    *int64
 	DryRun        *bool
-	NetworkAclIds []string
-	Filters       []*Filter
+	NetworkAclIds []string  `wire:"NetworkAclId"`
+	Filters       []*Filter `wire:"Filter"`
 }
 
 // DescribeNetworkAclsResult is the structure of that name in the model.
@@ -3017,11 +3017,11 @@ type DescribeNetworkAclsResult struct {
 
 // DescribeNetworkInsightsAnalysesRequest is the structure of that name in the model.
 type DescribeNetworkInsightsAnalysesRequest struct {
-	NetworkInsightsAnalysisIds []string
+	NetworkInsightsAnalysisIds []string `wire:"NetworkInsightsAnalysisId"`
 	NetworkInsightsPathId      *string
 	AnalysisStartTime          *time.Time
 	AnalysisEndTime            *time.Time
-	Filters                    []*Filter
+	Filters                    []*Filter `wire:"Filter"`
 	MaxResults                 *int64
 	DryRun                     *bool
 	NextToken                  *string
@@ -3035,8 +3035,8 @@ type DescribeNetworkInsightsAnalysesResult struct {
 
 // DescribeNetworkInsightsPathsRequest is the structure of that name in the model.
 type DescribeNetworkInsightsPathsRequest struct {
-	NetworkInsightsPathIds []string
-	Filters                []*Filter
+	NetworkInsightsPathIds []string  `wire:"NetworkInsightsPathId"`
+	Filters                []*Filter `wire:"Filter"`
 	MaxResults             *int64
 	DryRun                 *bool
 	NextToken              *string
@@ -3071,8 +3071,8 @@ type DescribeNetworkInterfacesRequest struct {
 	MaxResults              *int64
 	IncludeManagedResources *bool
 	DryRun                  *bool
-	NetworkInterfaceIds     []string
-	Filters                 []*Filter
+	NetworkInterfaceIds     []string  `wire:"NetworkInterfaceId"`
+	Filters                 []*Filter `wire:"Filter"`
 }
 
 // DescribeNetworkInterfacesResult is the structure of that name in the model.
@@ -3083,10 +3083,10 @@ type DescribeNetworkInterfacesResult struct {
 
 // DescribePlacementGroupsRequest is the structure of that name in the model.
 type DescribePlacementGroupsRequest struct {
-	GroupIds   []string
+	GroupIds   []string `wire:"GroupId"`
 	DryRun     *bool
-	GroupNames []string
-	Filters    []*Filter
+	GroupNames []string  `wire:"GroupName"`
+	Filters    []*Filter `wire:"Filter"`
 }
 
 // DescribePlacementGroupsResult is the structure of that name in the model.
@@ -3097,10 +3097,10 @@ type DescribePlacementGroupsResult struct {
 // DescribePrefixListsRequest is the structure of that name in the model.
 type DescribePrefixListsRequest struct {
 	DryRun        *bool
-	Filters       []*Filter
+	Filters       []*Filter `wire:"Filter"`
 	MaxResults    *int64
 	NextToken     *string
-	PrefixListIds []string
+	PrefixListIds []string `wire:"PrefixListId"`
 }
 
 // DescribePrefixListsResult is the structure of that name in the model.
@@ -3111,10 +3111,10 @@ type DescribePrefixListsResult struct {
 
 // DescribeRegionsRequest is the structure of that name in the model.
 type DescribeRegionsRequest struct {
-	RegionNames []string
+	RegionNames []string `wire:"RegionName"`
 	AllRegions  *bool
 	DryRun      *bool
-	Filters     []*Filter
+	Filters     []*Filter `wire:"Filter"`
 }
 
 // DescribeRegionsResult is the structure of that name in the model.
@@ -3124,8 +3124,8 @@ type DescribeRegionsResult struct {
 
 // DescribeReplaceRootVolumeTasksRequest is the structure of that name in the model.
 type DescribeReplaceRootVolumeTasksRequest struct {
-	ReplaceRootVolumeTaskIds []string
-	Filters                  []*Filter
+	ReplaceRootVolumeTaskIds []string  `wire:"ReplaceRootVolumeTaskId"`
+	Filters                  []*Filter `wire:"Filter"`
 	MaxResults               *int64
 	NextToken                *string
 	DryRun                   *bool
@@ -3147,10 +3147,10 @@ type DescribeReservedInstancesOfferingsRequest struct {
 	MinDuration                  *int64
 	OfferingClass                *string
 	ProductDescription           *string
-	ReservedInstancesOfferingIds []string
+	ReservedInstancesOfferingIds []string `wire:"ReservedInstancesOfferingId"`
 	AvailabilityZoneId           *string
 	DryRun                       *bool
-	Filters                      []*Filter
+	Filters                      []*Filter `wire:"Filter"`
 	InstanceTenancy              *string
 	OfferingType                 *string
 	NextToken                    *string
@@ -3166,9 +3166,9 @@ type DescribeReservedInstancesOfferingsResult struct {
 // DescribeReservedInstancesRequest is the structure of that name in the model.
 type DescribeReservedInstancesRequest struct {
 	OfferingClass        *string
-	ReservedInstancesIds []string
+	ReservedInstancesIds []string `wire:"ReservedInstancesId"`
 	DryRun               *bool
-	Filters              []*Filter
+	Filters              []*Filter `wire:"Filter"`
 	OfferingType         *string
 }
 
@@ -3182,8 +3182,8 @@ type DescribeRouteTablesRequest struct {
 	NextToken     *string
 	MaxResults    *int64
 	DryRun        *bool
-	RouteTableIds []string
-	Filters       []*Filter
+	RouteTableIds []string  `wire:"RouteTableId"`
+	Filters       []*Filter `wire:"Filter"`
 }
 
 // DescribeRouteTablesResult is the structure of that name in the model.
@@ -3205,8 +3205,8 @@ type DescribeSecurityGroupReferencesResult struct {
 
 // DescribeSecurityGroupRulesRequest is the structure of that name in the model.
 type DescribeSecurityGroupRulesRequest struct {
-	Filters              []*Filter
-	SecurityGroupRuleIds []string
+	Filters              []*Filter `wire:"Filter"`
+	SecurityGroupRuleIds []string  `wire:"SecurityGroupRuleId"`
 	DryRun               *bool
 	NextToken            *string
 	MaxResults           *int64
@@ -3220,12 +3220,12 @@ type DescribeSecurityGroupRulesResult struct {
 
 // DescribeSecurityGroupsRequest is the structure of that name in the model.
 type DescribeSecurityGroupsRequest struct {
-	GroupIds   []string
-	GroupNames []string
+	GroupIds   []string `wire:"GroupId"`
+	GroupNames []string `wire:"GroupName"`
 	NextToken  *string
 	MaxResults *int64
 	DryRun     *bool
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 }
 
 // DescribeSecurityGroupsResult is the structure of that name in the model.
@@ -3250,7 +3250,7 @@ type DescribeSnapshotAttributeResult struct {
 
 // DescribeSnapshotTierStatusRequest is the structure of that name in the model.
 type DescribeSnapshotTierStatusRequest struct {
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	DryRun     *bool
 	NextToken  *string
 	MaxResults *int64
@@ -3266,11 +3266,11 @@ type DescribeSnapshotTierStatusResult struct {
 type DescribeSnapshotsRequest struct {
 	MaxResults          *int64
 	NextToken           *string
-	OwnerIds            []string
-	RestorableByUserIds []string
-	SnapshotIds         []string
+	OwnerIds            []string `wire:"Owner"`
+	RestorableByUserIds []string `wire:"RestorableBy"`
+	SnapshotIds         []string `wire:"SnapshotId"`
 	DryRun              *bool
-	Filters             []*Filter
+	Filters             []*Filter `wire:"Filter"`
 }
 
 // DescribeSnapshotsResult is the structure of that name in the model.
@@ -3297,7 +3297,7 @@ type DescribeSpotFleetInstancesResponse struct {
 // DescribeSpotFleetRequestsRequest is the structure of that name in the model.
 type DescribeSpotFleetRequestsRequest struct {
 	DryRun              *bool
-	SpotFleetRequestIds []string
+	SpotFleetRequestIds []string `wire:"SpotFleetRequestId"`
 	NextToken           *string
 	MaxResults          *int64
 }
@@ -3313,8 +3313,8 @@ type DescribeSpotInstanceRequestsRequest struct {
 	NextToken              *string
 	MaxResults             *int64
 	DryRun                 *bool
-	SpotInstanceRequestIds []string
-	Filters                []*Filter
+	SpotInstanceRequestIds []string  `wire:"SpotInstanceRequestId"`
+	Filters                []*Filter `wire:"Filter"`
 }
 
 // DescribeSpotInstanceRequestsResult is the structure of that name in the model.
@@ -3329,9 +3329,9 @@ type DescribeSpotPriceHistoryRequest struct {
 	DryRun              *bool
 	StartTime           *time.Time
 	EndTime             *time.Time
-	InstanceTypes       []string
-	ProductDescriptions []string
-	Filters             []*Filter
+	InstanceTypes       []string  `wire:"InstanceType"`
+	ProductDescriptions []string  `wire:"ProductDescription"`
+	Filters             []*Filter `wire:"Filter"`
 	AvailabilityZone    *string
 	MaxResults          *int64
 	NextToken           *string
@@ -3359,8 +3359,8 @@ type DescribeStaleSecurityGroupsResult struct {
 
 // DescribeSubnetsRequest is the structure of that name in the model.
 type DescribeSubnetsRequest struct {
-	Filters    []*Filter
-	SubnetIds  []string
+	Filters    []*Filter `wire:"Filter"`
+	SubnetIds  []string  `wire:"SubnetId"`
 	NextToken  *string
 	MaxResults *int64
 	DryRun     *bool
@@ -3375,7 +3375,7 @@ type DescribeSubnetsResult struct {
 // DescribeTagsRequest is the structure of that name in the model.
 type DescribeTagsRequest struct {
 	DryRun     *bool
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 }
@@ -3388,10 +3388,10 @@ type DescribeTagsResult struct {
 
 // DescribeTrafficMirrorFilterRulesRequest is the structure of that name in the model.
 type DescribeTrafficMirrorFilterRulesRequest struct {
-	TrafficMirrorFilterRuleIds []string
+	TrafficMirrorFilterRuleIds []string `wire:"TrafficMirrorFilterRuleId"`
 	TrafficMirrorFilterId      *string
 	DryRun                     *bool
-	Filters                    []*Filter
+	Filters                    []*Filter `wire:"Filter"`
 	MaxResults                 *int64
 	NextToken                  *string
 }
@@ -3404,9 +3404,9 @@ type DescribeTrafficMirrorFilterRulesResult struct {
 
 // DescribeTrafficMirrorFiltersRequest is the structure of that name in the model.
 type DescribeTrafficMirrorFiltersRequest struct {
-	TrafficMirrorFilterIds []string
+	TrafficMirrorFilterIds []string `wire:"TrafficMirrorFilterId"`
 	DryRun                 *bool
-	Filters                []*Filter
+	Filters                []*Filter `wire:"Filter"`
 	MaxResults             *int64
 	NextToken              *string
 }
@@ -3419,9 +3419,9 @@ type DescribeTrafficMirrorFiltersResult struct {
 
 // DescribeTrafficMirrorSessionsRequest is the structure of that name in the model.
 type DescribeTrafficMirrorSessionsRequest struct {
-	TrafficMirrorSessionIds []string
+	TrafficMirrorSessionIds []string `wire:"TrafficMirrorSessionId"`
 	DryRun                  *bool
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 	MaxResults              *int64
 	NextToken               *string
 }
@@ -3434,9 +3434,9 @@ type DescribeTrafficMirrorSessionsResult struct {
 
 // DescribeTrafficMirrorTargetsRequest is the structure of that name in the model.
 type DescribeTrafficMirrorTargetsRequest struct {
-	TrafficMirrorTargetIds []string
+	TrafficMirrorTargetIds []string `wire:"TrafficMirrorTargetId"`
 	DryRun                 *bool
-	Filters                []*Filter
+	Filters                []*Filter `wire:"Filter"`
 	MaxResults             *int64
 	NextToken              *string
 }
@@ -3465,10 +3465,10 @@ type DescribeVolumeAttributeResult struct {
 type DescribeVolumeStatusRequest struct {
 	MaxResults              *int64
 	NextToken               *string
-	VolumeIds               []string
+	VolumeIds               []string `wire:"VolumeId"`
 	IncludeManagedResources *bool
 	DryRun                  *bool
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 }
 
 // DescribeVolumeStatusResult is the structure of that name in the model.
@@ -3480,8 +3480,8 @@ type DescribeVolumeStatusResult struct {
 // DescribeVolumesModificationsRequest is the structure of that name in the model.
 type DescribeVolumesModificationsRequest struct {
 	DryRun                  *bool
-	VolumeIds               []string
-	Filters                 []*Filter
+	VolumeIds               []string  `wire:"VolumeId"`
+	Filters                 []*Filter `wire:"Filter"`
 	NextToken               *string
 	MaxResults              *int64
 	IncludeManagedResources *bool
@@ -3495,10 +3495,10 @@ type DescribeVolumesModificationsResult struct {
 
 // DescribeVolumesRequest is the structure of that name in the model.
 type DescribeVolumesRequest struct {
-	VolumeIds               []string
+	VolumeIds               []string `wire:"VolumeId"`
 	IncludeManagedResources *bool
 	DryRun                  *bool
-	Filters                 []*Filter
+	Filters                 []*Filter `wire:"Filter"`
 	NextToken               *string
 	MaxResults              *int64
 }
@@ -3527,8 +3527,8 @@ type DescribeVpcAttributeResult struct {
 // DescribeVpcBlockPublicAccessExclusionsRequest is the structure of that name in the model.
 type DescribeVpcBlockPublicAccessExclusionsRequest struct {
 	DryRun       *bool
-	Filters      []*Filter
-	ExclusionIds []string
+	Filters      []*Filter `wire:"Filter"`
+	ExclusionIds []string  `wire:"ExclusionId"`
 	NextToken    *string
 	MaxResults   *int64
 }
@@ -3552,7 +3552,7 @@ type DescribeVpcBlockPublicAccessOptionsResult struct {
 // DescribeVpcEndpointConnectionsRequest is the structure of that name in the model.
 type DescribeVpcEndpointConnectionsRequest struct {
 	DryRun     *bool
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 }
@@ -3566,8 +3566,8 @@ type DescribeVpcEndpointConnectionsResult struct {
 // DescribeVpcEndpointServiceConfigurationsRequest is the structure of that name in the model.
 type DescribeVpcEndpointServiceConfigurationsRequest struct {
 	DryRun     *bool
-	ServiceIds []string
-	Filters    []*Filter
+	ServiceIds []string  `wire:"ServiceId"`
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 }
@@ -3582,7 +3582,7 @@ type DescribeVpcEndpointServiceConfigurationsResult struct {
 type DescribeVpcEndpointServicePermissionsRequest struct {
 	DryRun     *bool
 	ServiceId  *string
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	MaxResults *int64
 	NextToken  *string
 }
@@ -3596,11 +3596,11 @@ type DescribeVpcEndpointServicePermissionsResult struct {
 // DescribeVpcEndpointServicesRequest is the structure of that name in the model.
 type DescribeVpcEndpointServicesRequest struct {
 	DryRun         *bool
-	ServiceNames   []string
-	Filters        []*Filter
+	ServiceNames   []string  `wire:"ServiceName"`
+	Filters        []*Filter `wire:"Filter"`
 	MaxResults     *int64
 	NextToken      *string
-	ServiceRegions []string
+	ServiceRegions []string `wire:"ServiceRegion"`
 }
 
 // DescribeVpcEndpointServicesResult is the structure of that name in the model.
@@ -3613,8 +3613,8 @@ type DescribeVpcEndpointServicesResult struct {
 // DescribeVpcEndpointsRequest is the structure of that name in the model.
 type DescribeVpcEndpointsRequest struct {
 	DryRun         *bool
-	VpcEndpointIds []string
-	Filters        []*Filter
+	VpcEndpointIds []string  `wire:"VpcEndpointId"`
+	Filters        []*Filter `wire:"Filter"`
 	MaxResults     *int64
 	NextToken      *string
 }
@@ -3630,8 +3630,8 @@ type DescribeVpcPeeringConnectionsRequest struct {
 	NextToken               *string
 	MaxResults              *int64
 	DryRun                  *bool
-	VpcPeeringConnectionIds []string
-	Filters                 []*Filter
+	VpcPeeringConnectionIds []string  `wire:"VpcPeeringConnectionId"`
+	Filters                 []*Filter `wire:"Filter"`
 }
 
 // DescribeVpcPeeringConnectionsResult is the structure of that name in the model.
@@ -3642,8 +3642,8 @@ type DescribeVpcPeeringConnectionsResult struct {
 
 // DescribeVpcsRequest is the structure of that name in the model.
 type DescribeVpcsRequest struct {
-	Filters    []*Filter
-	VpcIds     []string
+	Filters    []*Filter `wire:"Filter"`
+	VpcIds     []string  `wire:"VpcId"`
 	NextToken  *string
 	MaxResults *int64
 	DryRun     *bool
@@ -3657,8 +3657,8 @@ type DescribeVpcsResult struct {
 
 // DescribeVpnConnectionsRequest is the structure of that name in the model.
 type DescribeVpnConnectionsRequest struct {
-	Filters          []*Filter
-	VpnConnectionIds []string
+	Filters          []*Filter `wire:"Filter"`
+	VpnConnectionIds []string  `wire:"VpnConnectionId"`
 	DryRun           *bool
 }
 
@@ -3669,8 +3669,8 @@ type DescribeVpnConnectionsResult struct {
 
 // DescribeVpnGatewaysRequest is the structure of that name in the model.
 type DescribeVpnGatewaysRequest struct {
-	Filters       []*Filter
-	VpnGatewayIds []string
+	Filters       []*Filter `wire:"Filter"`
+	VpnGatewayIds []string  `wire:"VpnGatewayId"`
 	DryRun        *bool
 }
 
@@ -3824,9 +3824,9 @@ type DisableFastSnapshotRestoreSuccessItem struct {
 
 // DisableFastSnapshotRestoresRequest is the structure of that name in the model.
 type DisableFastSnapshotRestoresRequest struct {
-	AvailabilityZones   []string
-	AvailabilityZoneIds []string
-	SourceSnapshotIds   []string
+	AvailabilityZones   []string `wire:"AvailabilityZone"`
+	AvailabilityZoneIds []string `wire:"AvailabilityZoneId"`
+	SourceSnapshotIds   []string `wire:"SourceSnapshotId"`
 	DryRun              *bool
 }
 
@@ -4249,9 +4249,9 @@ type EnableFastSnapshotRestoreSuccessItem struct {
 
 // EnableFastSnapshotRestoresRequest is the structure of that name in the model.
 type EnableFastSnapshotRestoresRequest struct {
-	AvailabilityZones   []string
-	AvailabilityZoneIds []string
-	SourceSnapshotIds   []string
+	AvailabilityZones   []string `wire:"AvailabilityZone"`
+	AvailabilityZoneIds []string `wire:"AvailabilityZoneId"`
+	SourceSnapshotIds   []string `wire:"SourceSnapshotId"`
 	DryRun              *bool
 }
 
@@ -4430,7 +4430,7 @@ type ExportImageRequest struct {
 	ImageId           *string
 	S3ExportLocation  *ExportTaskS3LocationRequest
 	RoleName          *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 }
 
 // ExportImageResult is the structure of that name in the model.
@@ -4504,7 +4504,7 @@ type FederatedAuthentication struct {
 // Filter is the structure of that name in the model.
 type Filter struct {
 	Name   *string
-	Values []string
+	Values []string `wire:"Value"`
 }
 
 // FilterPortRange is the structure of that name in the model.
@@ -4633,7 +4633,7 @@ type FleetLaunchTemplateOverridesRequest struct {
 	Priority             *float64
 	Placement            *Placement
 	KeyName              *string
-	BlockDeviceMappings  []*FleetBlockDeviceMappingRequest
+	BlockDeviceMappings  []*FleetBlockDeviceMappingRequest `wire:"BlockDeviceMapping"`
 	IamInstanceProfile   *FleetIamInstanceProfileSpecificationRequest
 	MetadataOptions      *FleetInstanceMetadataOptionsRequest
 	InstanceRequirements *InstanceRequirementsRequest
@@ -4826,8 +4826,8 @@ type GetInstanceMetadataDefaultsResult struct {
 // GetInstanceTypesFromInstanceRequirementsRequest is the structure of that name in the model.
 type GetInstanceTypesFromInstanceRequirementsRequest struct {
 	DryRun               *bool
-	ArchitectureTypes    []string
-	VirtualizationTypes  []string
+	ArchitectureTypes    []string `wire:"ArchitectureType"`
+	VirtualizationTypes  []string `wire:"VirtualizationType"`
 	InstanceRequirements *InstanceRequirementsRequest
 	MaxResults           *int64
 	NextToken            *string
@@ -4910,7 +4910,7 @@ type GetSecurityGroupsForVpcRequest struct {
 	VpcId      *string
 	NextToken  *string
 	MaxResults *int64
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	DryRun     *bool
 }
 
@@ -4944,7 +4944,7 @@ type GetSnapshotBlockPublicAccessStateResult struct {
 
 // GetSubnetCidrReservationsRequest is the structure of that name in the model.
 type GetSubnetCidrReservationsRequest struct {
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filter"`
 	SubnetId   *string
 	DryRun     *bool
 	NextToken  *string
@@ -5148,8 +5148,8 @@ type ImageCriterion struct {
 
 // ImageCriterionRequest is the structure of that name in the model.
 type ImageCriterionRequest struct {
-	ImageProviders           []string
-	ImageNames               []string
+	ImageProviders           []string `wire:"ImageProvider"`
+	ImageNames               []string `wire:"ImageName"`
 	DeprecationTimeCondition *DeprecationTimeConditionRequest
 	CreationDateCondition    *CreationDateConditionRequest
 }
@@ -5218,7 +5218,7 @@ type ImportImageRequest struct {
 	ClientData            *ClientData
 	ClientToken           *string
 	Description           *string
-	DiskContainers        []*ImageDiskContainer
+	DiskContainers        []*ImageDiskContainer `wire:"DiskContainer"`
 	DryRun                *bool
 	Encrypted             *bool
 	Hypervisor            *string
@@ -5227,7 +5227,7 @@ type ImportImageRequest struct {
 	Platform              *string
 	RoleName              *string
 	LicenseSpecifications []*ImportImageLicenseConfigurationRequest
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	UsageOperation        *string
 	BootMode              *string
 }
@@ -5275,7 +5275,7 @@ type ImportImageTask struct {
 
 // ImportKeyPairRequest is the structure of that name in the model.
 type ImportKeyPairRequest struct {
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 	DryRun            *bool
 	KeyName           *string
 	PublicKeyMaterial []byte
@@ -5299,7 +5299,7 @@ type ImportSnapshotRequest struct {
 	Encrypted         *bool
 	KmsKeyId          *string
 	RoleName          *string
-	TagSpecifications []*TagSpecification
+	TagSpecifications []*TagSpecification `wire:"TagSpecification"`
 }
 
 // ImportSnapshotResult is the structure of that name in the model.
@@ -5611,7 +5611,7 @@ type InstanceNetworkInterfaceSpecification struct {
 	DeleteOnTermination             *bool                                   `xml:"deleteOnTermination"`
 	Description                     *string                                 `xml:"description"`
 	DeviceIndex                     *int64                                  `xml:"deviceIndex"`
-	Groups                          []string                                `xml:"SecurityGroupId>SecurityGroupId"`
+	Groups                          []string                                `xml:"SecurityGroupId>SecurityGroupId" wire:"SecurityGroupId"`
 	Ipv6AddressCount                *int64                                  `xml:"ipv6AddressCount"`
 	Ipv6Addresses                   []*InstanceIpv6Address                  `xml:"ipv6AddressesSet>item"`
 	NetworkInterfaceId              *string                                 `xml:"networkInterfaceId"`
@@ -5622,9 +5622,9 @@ type InstanceNetworkInterfaceSpecification struct {
 	AssociateCarrierIpAddress       *bool                                   `xml:"AssociateCarrierIpAddress"`
 	InterfaceType                   *string                                 `xml:"InterfaceType"`
 	NetworkCardIndex                *int64                                  `xml:"NetworkCardIndex"`
-	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest       `xml:"Ipv4Prefix>item"`
+	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest       `xml:"Ipv4Prefix>item" wire:"Ipv4Prefix"`
 	Ipv4PrefixCount                 *int64                                  `xml:"Ipv4PrefixCount"`
-	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest       `xml:"Ipv6Prefix>item"`
+	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest       `xml:"Ipv6Prefix>item" wire:"Ipv6Prefix"`
 	Ipv6PrefixCount                 *int64                                  `xml:"Ipv6PrefixCount"`
 	PrimaryIpv6                     *bool                                   `xml:"PrimaryIpv6"`
 	EnaSrdSpecification             *EnaSrdSpecificationRequest             `xml:"EnaSrdSpecification"`
@@ -5649,10 +5649,10 @@ type InstancePrivateIpAddress struct {
 type InstanceRequirements struct {
 	VCpuCount                                      *VCpuCountRange             `xml:"vCpuCount"`
 	MemoryMiB                                      *MemoryMiB                  `xml:"memoryMiB"`
-	CpuManufacturers                               []string                    `xml:"cpuManufacturerSet>item"`
+	CpuManufacturers                               []string                    `xml:"cpuManufacturerSet>item" wire:"CpuManufacturerSet"`
 	MemoryGiBPerVCpu                               *MemoryGiBPerVCpu           `xml:"memoryGiBPerVCpu"`
-	ExcludedInstanceTypes                          []string                    `xml:"excludedInstanceTypeSet>item"`
-	InstanceGenerations                            []string                    `xml:"instanceGenerationSet>item"`
+	ExcludedInstanceTypes                          []string                    `xml:"excludedInstanceTypeSet>item" wire:"ExcludedInstanceTypeSet"`
+	InstanceGenerations                            []string                    `xml:"instanceGenerationSet>item" wire:"InstanceGenerationSet"`
 	SpotMaxPricePercentageOverLowestPrice          *int64                      `xml:"spotMaxPricePercentageOverLowestPrice"`
 	OnDemandMaxPricePercentageOverLowestPrice      *int64                      `xml:"onDemandMaxPricePercentageOverLowestPrice"`
 	BareMetal                                      *string                     `xml:"bareMetal"`
@@ -5660,16 +5660,16 @@ type InstanceRequirements struct {
 	RequireHibernateSupport                        *bool                       `xml:"requireHibernateSupport"`
 	NetworkInterfaceCount                          *NetworkInterfaceCount      `xml:"networkInterfaceCount"`
 	LocalStorage                                   *string                     `xml:"localStorage"`
-	LocalStorageTypes                              []string                    `xml:"localStorageTypeSet>item"`
+	LocalStorageTypes                              []string                    `xml:"localStorageTypeSet>item" wire:"LocalStorageTypeSet"`
 	TotalLocalStorageGB                            *TotalLocalStorageGB        `xml:"totalLocalStorageGB"`
 	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbps   `xml:"baselineEbsBandwidthMbps"`
-	AcceleratorTypes                               []string                    `xml:"acceleratorTypeSet>item"`
+	AcceleratorTypes                               []string                    `xml:"acceleratorTypeSet>item" wire:"AcceleratorTypeSet"`
 	AcceleratorCount                               *AcceleratorCount           `xml:"acceleratorCount"`
-	AcceleratorManufacturers                       []string                    `xml:"acceleratorManufacturerSet>item"`
-	AcceleratorNames                               []string                    `xml:"acceleratorNameSet>item"`
+	AcceleratorManufacturers                       []string                    `xml:"acceleratorManufacturerSet>item" wire:"AcceleratorManufacturerSet"`
+	AcceleratorNames                               []string                    `xml:"acceleratorNameSet>item" wire:"AcceleratorNameSet"`
 	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiB  `xml:"acceleratorTotalMemoryMiB"`
 	NetworkBandwidthGbps                           *NetworkBandwidthGbps       `xml:"networkBandwidthGbps"`
-	AllowedInstanceTypes                           []string                    `xml:"allowedInstanceTypeSet>item"`
+	AllowedInstanceTypes                           []string                    `xml:"allowedInstanceTypeSet>item" wire:"AllowedInstanceTypeSet"`
 	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                      `xml:"maxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
 	BaselinePerformanceFactors                     *BaselinePerformanceFactors `xml:"baselinePerformanceFactors"`
 	RequireEncryptionInTransit                     *bool                       `xml:"requireEncryptionInTransit"`
@@ -5679,10 +5679,10 @@ type InstanceRequirements struct {
 type InstanceRequirementsRequest struct {
 	VCpuCount                                      *VCpuCountRangeRequest
 	MemoryMiB                                      *MemoryMiBRequest
-	CpuManufacturers                               []string
+	CpuManufacturers                               []string `wire:"CpuManufacturer"`
 	MemoryGiBPerVCpu                               *MemoryGiBPerVCpuRequest
-	ExcludedInstanceTypes                          []string
-	InstanceGenerations                            []string
+	ExcludedInstanceTypes                          []string `wire:"ExcludedInstanceType"`
+	InstanceGenerations                            []string `wire:"InstanceGeneration"`
 	SpotMaxPricePercentageOverLowestPrice          *int64
 	OnDemandMaxPricePercentageOverLowestPrice      *int64
 	BareMetal                                      *string
@@ -5690,16 +5690,16 @@ type InstanceRequirementsRequest struct {
 	RequireHibernateSupport                        *bool
 	NetworkInterfaceCount                          *NetworkInterfaceCountRequest
 	LocalStorage                                   *string
-	LocalStorageTypes                              []string
+	LocalStorageTypes                              []string `wire:"LocalStorageType"`
 	TotalLocalStorageGB                            *TotalLocalStorageGBRequest
 	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbpsRequest
-	AcceleratorTypes                               []string
+	AcceleratorTypes                               []string `wire:"AcceleratorType"`
 	AcceleratorCount                               *AcceleratorCountRequest
-	AcceleratorManufacturers                       []string
-	AcceleratorNames                               []string
+	AcceleratorManufacturers                       []string `wire:"AcceleratorManufacturer"`
+	AcceleratorNames                               []string `wire:"AcceleratorName"`
 	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiBRequest
 	NetworkBandwidthGbps                           *NetworkBandwidthGbpsRequest
-	AllowedInstanceTypes                           []string
+	AllowedInstanceTypes                           []string `wire:"AllowedInstanceType"`
 	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64
 	BaselinePerformanceFactors                     *BaselinePerformanceFactorsRequest
 	RequireEncryptionInTransit                     *bool
@@ -5738,7 +5738,7 @@ type InstanceSecondaryInterfacePrivateIpAddress struct {
 type InstanceSpecification struct {
 	InstanceId           *string
 	ExcludeBootVolume    *bool
-	ExcludeDataVolumeIds []string
+	ExcludeDataVolumeIds []string `wire:"ExcludeDataVolumeId"`
 }
 
 // InstanceState is the structure of that name in the model.
@@ -5911,7 +5911,7 @@ type IpPermission struct {
 	IpProtocol       *string            `xml:"ipProtocol"`
 	FromPort         *int64             `xml:"fromPort"`
 	ToPort           *int64             `xml:"toPort"`
-	UserIdGroupPairs []*UserIdGroupPair `xml:"groups>item"`
+	UserIdGroupPairs []*UserIdGroupPair `xml:"groups>item" wire:"Groups"`
 	IpRanges         []*IpRange         `xml:"ipRanges>item"`
 	Ipv6Ranges       []*Ipv6Range       `xml:"ipv6Ranges>item"`
 	PrefixListIds    []*PrefixListId    `xml:"prefixListIds>item"`
@@ -6263,7 +6263,7 @@ type LaunchTemplateInstanceNetworkInterfaceSpecificationRequest struct {
 	DeleteOnTermination             *bool
 	Description                     *string
 	DeviceIndex                     *int64
-	Groups                          []string
+	Groups                          []string `wire:"SecurityGroupId"`
 	InterfaceType                   *string
 	Ipv6AddressCount                *int64
 	Ipv6Addresses                   []*InstanceIpv6AddressRequest
@@ -6273,9 +6273,9 @@ type LaunchTemplateInstanceNetworkInterfaceSpecificationRequest struct {
 	SecondaryPrivateIpAddressCount  *int64
 	SubnetId                        *string
 	NetworkCardIndex                *int64
-	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest
+	Ipv4Prefixes                    []*Ipv4PrefixSpecificationRequest `wire:"Ipv4Prefix"`
 	Ipv4PrefixCount                 *int64
-	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest
+	Ipv6Prefixes                    []*Ipv6PrefixSpecificationRequest `wire:"Ipv6Prefix"`
 	Ipv6PrefixCount                 *int64
 	PrimaryIpv6                     *bool
 	EnaSrdSpecification             *EnaSrdSpecificationRequest
@@ -6298,7 +6298,7 @@ type LaunchTemplateInstanceSecondaryInterfaceSpecification struct {
 type LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest struct {
 	DeleteOnTermination   *bool
 	DeviceIndex           *int64
-	PrivateIpAddresses    []*SecondaryInterfacePrivateIpAddressSpecificationRequest
+	PrivateIpAddresses    []*SecondaryInterfacePrivateIpAddressSpecificationRequest `wire:"PrivateIpAddress"`
 	PrivateIpAddressCount *int64
 	SecondarySubnetId     *string
 	InterfaceType         *string
@@ -6413,7 +6413,7 @@ type LaunchTemplateTagSpecification struct {
 // LaunchTemplateTagSpecificationRequest is the structure of that name in the model.
 type LaunchTemplateTagSpecificationRequest struct {
 	ResourceType *string
-	Tags         []*Tag
+	Tags         []*Tag `wire:"Tag"`
 }
 
 // LaunchTemplateVersion is the structure of that name in the model.
@@ -6451,7 +6451,7 @@ type LicenseConfigurationRequest struct {
 
 // ListImagesInRecycleBinRequest is the structure of that name in the model.
 type ListImagesInRecycleBinRequest struct {
-	ImageIds   []string
+	ImageIds   []string `wire:"ImageId"`
 	NextToken  *string
 	MaxResults *int64
 	DryRun     *bool
@@ -6467,7 +6467,7 @@ type ListImagesInRecycleBinResult struct {
 type ListSnapshotsInRecycleBinRequest struct {
 	MaxResults  *int64
 	NextToken   *string
-	SnapshotIds []string
+	SnapshotIds []string `wire:"SnapshotId"`
 	DryRun      *bool
 }
 
@@ -6479,7 +6479,7 @@ type ListSnapshotsInRecycleBinResult struct {
 
 // ListVolumesInRecycleBinRequest is the structure of that name in the model.
 type ListVolumesInRecycleBinRequest struct {
-	VolumeIds  []string
+	VolumeIds  []string `wire:"VolumeId"`
 	DryRun     *bool
 	MaxResults *int64
 	NextToken  *string
@@ -6645,7 +6645,7 @@ type ModifyClientVpnEndpointRequest struct {
 	Description                *string
 	SplitTunnel                *bool
 	DryRun                     *bool
-	SecurityGroupIds           []string
+	SecurityGroupIds           []string `wire:"SecurityGroupId"`
 	VpcId                      *string
 	SessionTimeoutHours        *int64
 	ClientLoginBannerOptions   *ClientLoginBannerOptions
@@ -6672,7 +6672,7 @@ type ModifyEbsDefaultKmsKeyIdResult struct {
 type ModifyFleetRequest struct {
 	DryRun                          *bool
 	ExcessCapacityTerminationPolicy *string
-	LaunchTemplateConfigs           []*FleetLaunchTemplateConfigRequest
+	LaunchTemplateConfigs           []*FleetLaunchTemplateConfigRequest `wire:"LaunchTemplateConfig"`
 	FleetId                         *string
 	TargetCapacitySpecification     *TargetCapacitySpecificationRequest
 	Context                         *string
@@ -6689,7 +6689,7 @@ type ModifyHostsRequest struct {
 	InstanceType    *string
 	InstanceFamily  *string
 	HostMaintenance *string
-	HostIds         []string
+	HostIds         []string `wire:"HostId"`
 	AutoPlacement   *string
 }
 
@@ -6706,12 +6706,12 @@ type ModifyImageAttributeRequest struct {
 	ImageId                *string
 	LaunchPermission       *LaunchPermissionModifications
 	OperationType          *string
-	ProductCodes           []string
-	UserGroups             []string
-	UserIds                []string
+	ProductCodes           []string `wire:"ProductCode"`
+	UserGroups             []string `wire:"UserGroup"`
+	UserIds                []string `wire:"UserId"`
 	Value                  *string
-	OrganizationArns       []string
-	OrganizationalUnitArns []string
+	OrganizationArns       []string `wire:"OrganizationArn"`
+	OrganizationalUnitArns []string `wire:"OrganizationalUnitArn"`
 	ImdsSupport            *AttributeValue
 	DryRun                 *bool
 }
@@ -6724,14 +6724,14 @@ type ModifyInstanceAttributeRequest struct {
 	InstanceId                        *string
 	Attribute                         *string
 	Value                             *string
-	BlockDeviceMappings               []*InstanceBlockDeviceMappingSpecification
+	BlockDeviceMappings               []*InstanceBlockDeviceMappingSpecification `wire:"BlockDeviceMapping"`
 	DisableApiTermination             *AttributeBooleanValue
 	InstanceType                      *AttributeValue
 	Kernel                            *AttributeValue
 	Ramdisk                           *AttributeValue
 	UserData                          *SecureBlobAttributeValue
 	InstanceInitiatedShutdownBehavior *AttributeValue
-	Groups                            []string
+	Groups                            []string `wire:"GroupId"`
 	EbsOptimized                      *AttributeBooleanValue
 	SriovNetSupport                   *AttributeValue
 	EnaSupport                        *AttributeBooleanValue
@@ -6770,7 +6770,7 @@ type ModifyInstanceCpuOptionsResult struct {
 type ModifyInstanceCreditSpecificationRequest struct {
 	DryRun                       *bool
 	ClientToken                  *string
-	InstanceCreditSpecifications []*InstanceCreditSpecificationRequest
+	InstanceCreditSpecifications []*InstanceCreditSpecificationRequest `wire:"InstanceCreditSpecification"`
 }
 
 // ModifyInstanceCreditSpecificationResult is the structure of that name in the model.
@@ -6847,7 +6847,7 @@ type ModifyLaunchTemplateRequest struct {
 	ClientToken        *string
 	LaunchTemplateId   *string
 	LaunchTemplateName *string
-	DefaultVersion     *string
+	DefaultVersion     *string `wire:"SetDefaultVersion"`
 }
 
 // ModifyLaunchTemplateResult is the structure of that name in the model.
@@ -6861,8 +6861,8 @@ type ModifyManagedPrefixListRequest struct {
 	PrefixListId   *string
 	CurrentVersion *int64
 	PrefixListName *string
-	AddEntries     []*AddPrefixListEntry
-	RemoveEntries  []*RemovePrefixListEntry
+	AddEntries     []*AddPrefixListEntry    `wire:"AddEntry"`
+	RemoveEntries  []*RemovePrefixListEntry `wire:"RemoveEntry"`
 	MaxEntries     *int64
 }
 
@@ -6881,7 +6881,7 @@ type ModifyNetworkInterfaceAttributeRequest struct {
 	NetworkInterfaceId              *string
 	Description                     *AttributeValue
 	SourceDestCheck                 *AttributeBooleanValue
-	Groups                          []string
+	Groups                          []string `wire:"SecurityGroupId"`
 	Attachment                      *NetworkInterfaceAttachmentChanges
 }
 
@@ -6902,7 +6902,7 @@ type ModifyPrivateDnsNameOptionsResult struct {
 // ModifySecurityGroupRulesRequest is the structure of that name in the model.
 type ModifySecurityGroupRulesRequest struct {
 	GroupId            *string
-	SecurityGroupRules []*SecurityGroupRuleUpdate
+	SecurityGroupRules []*SecurityGroupRuleUpdate `wire:"SecurityGroupRule"`
 	DryRun             *bool
 }
 
@@ -6915,10 +6915,10 @@ type ModifySecurityGroupRulesResult struct {
 type ModifySnapshotAttributeRequest struct {
 	Attribute              *string
 	CreateVolumePermission *CreateVolumePermissionModifications
-	GroupNames             []string
+	GroupNames             []string `wire:"UserGroup"`
 	OperationType          *string
 	SnapshotId             *string
-	UserIds                []string
+	UserIds                []string `wire:"UserId"`
 	DryRun                 *bool
 }
 
@@ -6937,7 +6937,7 @@ type ModifySnapshotTierResult struct {
 
 // ModifySpotFleetRequestRequest is the structure of that name in the model.
 type ModifySpotFleetRequestRequest struct {
-	LaunchTemplateConfigs           []*LaunchTemplateConfig
+	LaunchTemplateConfigs           []*LaunchTemplateConfig `wire:"LaunchTemplateConfig"`
 	OnDemandTargetCapacity          *int64
 	Context                         *string
 	SpotFleetRequestId              *string
@@ -6968,8 +6968,8 @@ type ModifySubnetAttributeRequest struct {
 // ModifyTrafficMirrorFilterNetworkServicesRequest is the structure of that name in the model.
 type ModifyTrafficMirrorFilterNetworkServicesRequest struct {
 	TrafficMirrorFilterId *string
-	AddNetworkServices    []string
-	RemoveNetworkServices []string
+	AddNetworkServices    []string `wire:"AddNetworkService"`
+	RemoveNetworkServices []string `wire:"RemoveNetworkService"`
 	DryRun                *bool
 }
 
@@ -6990,7 +6990,7 @@ type ModifyTrafficMirrorFilterRuleRequest struct {
 	DestinationCidrBlock      *string
 	SourceCidrBlock           *string
 	Description               *string
-	RemoveFields              []string
+	RemoveFields              []string `wire:"RemoveField"`
 	DryRun                    *bool
 }
 
@@ -7007,7 +7007,7 @@ type ModifyTrafficMirrorSessionRequest struct {
 	SessionNumber          *int64
 	VirtualNetworkId       *int64
 	Description            *string
-	RemoveFields           []string
+	RemoveFields           []string `wire:"RemoveField"`
 	DryRun                 *bool
 }
 
@@ -7076,15 +7076,15 @@ type ModifyVpcEndpointRequest struct {
 	VpcEndpointId          *string
 	ResetPolicy            *bool
 	PolicyDocument         *string
-	AddRouteTableIds       []string
-	RemoveRouteTableIds    []string
-	AddSubnetIds           []string
-	RemoveSubnetIds        []string
-	AddSecurityGroupIds    []string
-	RemoveSecurityGroupIds []string
+	AddRouteTableIds       []string `wire:"AddRouteTableId"`
+	RemoveRouteTableIds    []string `wire:"RemoveRouteTableId"`
+	AddSubnetIds           []string `wire:"AddSubnetId"`
+	RemoveSubnetIds        []string `wire:"RemoveSubnetId"`
+	AddSecurityGroupIds    []string `wire:"AddSecurityGroupId"`
+	RemoveSecurityGroupIds []string `wire:"RemoveSecurityGroupId"`
 	DnsOptions             *DnsOptionsSpecification
 	PrivateDnsEnabled      *bool
-	SubnetConfigurations   []*SubnetConfiguration
+	SubnetConfigurations   []*SubnetConfiguration `wire:"SubnetConfiguration"`
 }
 
 // ModifyVpcEndpointResult is the structure of that name in the model.
@@ -7098,12 +7098,12 @@ type ModifyVpcEndpointServiceConfigurationRequest struct {
 	ServiceId                     *string
 	RemovePrivateDnsName          *bool
 	AcceptanceRequired            *bool
-	AddNetworkLoadBalancerArns    []string
-	RemoveNetworkLoadBalancerArns []string
-	AddSupportedIpAddressTypes    []string
-	RemoveSupportedIpAddressTypes []string
-	AddSupportedRegions           []string
-	RemoveSupportedRegions        []string
+	AddNetworkLoadBalancerArns    []string `wire:"AddNetworkLoadBalancerArn"`
+	RemoveNetworkLoadBalancerArns []string `wire:"RemoveNetworkLoadBalancerArn"`
+	AddSupportedIpAddressTypes    []string `wire:"AddSupportedIpAddressType"`
+	RemoveSupportedIpAddressTypes []string `wire:"RemoveSupportedIpAddressType"`
+	AddSupportedRegions           []string `wire:"AddSupportedRegion"`
+	RemoveSupportedRegions        []string `wire:"RemoveSupportedRegion"`
 }
 
 // ModifyVpcEndpointServiceConfigurationResult is the structure of that name in the model.
@@ -7153,7 +7153,7 @@ type ModifyVpcTenancyResult struct {
 
 // MonitorInstancesRequest is the structure of that name in the model.
 type MonitorInstancesRequest struct {
-	InstanceIds []string
+	InstanceIds []string `wire:"InstanceId"`
 	DryRun      *bool
 }
 
@@ -7454,7 +7454,7 @@ type NeuronInfo struct {
 // NewDhcpConfiguration is the structure of that name in the model.
 type NewDhcpConfiguration struct {
 	Key    *string
-	Values []string
+	Values []string `wire:"Value"`
 }
 
 // NitroTpmInfo is the structure of that name in the model.
@@ -7768,7 +7768,7 @@ type PurchaseReservedInstancesOfferingResult struct {
 
 // RebootInstancesRequest is the structure of that name in the model.
 type RebootInstancesRequest struct {
-	InstanceIds []string
+	InstanceIds []string `wire:"InstanceId"`
 	DryRun      *bool
 }
 
@@ -7803,12 +7803,12 @@ type RegionGeography struct {
 // RegisterImageRequest is the structure of that name in the model.
 type RegisterImageRequest struct {
 	ImageLocation       *string
-	BillingProducts     []string
+	BillingProducts     []string `wire:"BillingProduct"`
 	BootMode            *string
 	TpmSupport          *string
 	UefiData            *string
 	ImdsSupport         *string
-	TagSpecifications   []*TagSpecification
+	TagSpecifications   []*TagSpecification `wire:"TagSpecification"`
 	DryRun              *bool
 	Name                *string
 	Description         *string
@@ -7816,7 +7816,7 @@ type RegisterImageRequest struct {
 	KernelId            *string
 	RamdiskId           *string
 	RootDeviceName      *string
-	BlockDeviceMappings []*BlockDeviceMapping
+	BlockDeviceMappings []*BlockDeviceMapping `wire:"BlockDeviceMapping"`
 	VirtualizationType  *string
 	SriovNetSupport     *string
 	EnaSupport          *bool
@@ -7831,7 +7831,7 @@ type RegisterImageResult struct {
 type RejectVpcEndpointConnectionsRequest struct {
 	DryRun         *bool
 	ServiceId      *string
-	VpcEndpointIds []string
+	VpcEndpointIds []string `wire:"VpcEndpointId"`
 }
 
 // RejectVpcEndpointConnectionsResult is the structure of that name in the model.
@@ -7860,7 +7860,7 @@ type ReleaseAddressRequest struct {
 
 // ReleaseHostsRequest is the structure of that name in the model.
 type ReleaseHostsRequest struct {
-	HostIds []string
+	HostIds []string `wire:"HostId"`
 }
 
 // ReleaseHostsResult is the structure of that name in the model.
@@ -7887,7 +7887,7 @@ type ReplaceIamInstanceProfileAssociationResult struct {
 
 // ReplaceImageCriteriaInAllowedImagesSettingsRequest is the structure of that name in the model.
 type ReplaceImageCriteriaInAllowedImagesSettingsRequest struct {
-	ImageCriteria []*ImageCriterionRequest
+	ImageCriteria []*ImageCriterionRequest `wire:"ImageCriterion"`
 	DryRun        *bool
 }
 
@@ -7918,7 +7918,7 @@ type ReplaceNetworkAclEntryRequest struct {
 	Egress        *bool
 	CidrBlock     *string
 	Ipv6CidrBlock *string
-	IcmpTypeCode  *IcmpTypeCode
+	IcmpTypeCode  *IcmpTypeCode `wire:"Icmp"`
 	PortRange     *PortRange
 }
 
@@ -7980,8 +7980,8 @@ type RequestLaunchTemplateData struct {
 	KernelId                          *string
 	EbsOptimized                      *bool
 	IamInstanceProfile                *LaunchTemplateIamInstanceProfileSpecificationRequest
-	BlockDeviceMappings               []*LaunchTemplateBlockDeviceMappingRequest
-	NetworkInterfaces                 []*LaunchTemplateInstanceNetworkInterfaceSpecificationRequest
+	BlockDeviceMappings               []*LaunchTemplateBlockDeviceMappingRequest                    `wire:"BlockDeviceMapping"`
+	NetworkInterfaces                 []*LaunchTemplateInstanceNetworkInterfaceSpecificationRequest `wire:"NetworkInterface"`
 	ImageId                           *string
 	InstanceType                      *string
 	KeyName                           *string
@@ -7991,16 +7991,16 @@ type RequestLaunchTemplateData struct {
 	DisableApiTermination             *bool
 	InstanceInitiatedShutdownBehavior *string
 	UserData                          *string
-	TagSpecifications                 []*LaunchTemplateTagSpecificationRequest
-	ElasticGpuSpecifications          []*ElasticGpuSpecification
-	ElasticInferenceAccelerators      []*LaunchTemplateElasticInferenceAccelerator
-	SecurityGroupIds                  []string
-	SecurityGroups                    []string
+	TagSpecifications                 []*LaunchTemplateTagSpecificationRequest     `wire:"TagSpecification"`
+	ElasticGpuSpecifications          []*ElasticGpuSpecification                   `wire:"ElasticGpuSpecification"`
+	ElasticInferenceAccelerators      []*LaunchTemplateElasticInferenceAccelerator `wire:"ElasticInferenceAccelerator"`
+	SecurityGroupIds                  []string                                     `wire:"SecurityGroupId"`
+	SecurityGroups                    []string                                     `wire:"SecurityGroup"`
 	InstanceMarketOptions             *LaunchTemplateInstanceMarketOptionsRequest
 	CreditSpecification               *CreditSpecificationRequest
 	CpuOptions                        *LaunchTemplateCpuOptionsRequest
 	CapacityReservationSpecification  *LaunchTemplateCapacityReservationSpecificationRequest
-	LicenseSpecifications             []*LaunchTemplateLicenseConfigurationRequest
+	LicenseSpecifications             []*LaunchTemplateLicenseConfigurationRequest `wire:"LicenseSpecification"`
 	HibernationOptions                *LaunchTemplateHibernationOptionsRequest
 	MetadataOptions                   *LaunchTemplateInstanceMetadataOptionsRequest
 	EnclaveOptions                    *LaunchTemplateEnclaveOptionsRequest
@@ -8009,7 +8009,7 @@ type RequestLaunchTemplateData struct {
 	MaintenanceOptions                *LaunchTemplateInstanceMaintenanceOptionsRequest
 	DisableApiStop                    *bool
 	NetworkPerformanceOptions         *LaunchTemplateNetworkPerformanceOptionsRequest
-	SecondaryInterfaces               []*LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest
+	SecondaryInterfaces               []*LaunchTemplateInstanceSecondaryInterfaceSpecificationRequest `wire:"SecondaryInterface"`
 }
 
 // RequestSpotFleetRequest is the structure of that name in the model.
@@ -8026,7 +8026,7 @@ type RequestSpotFleetResponse struct {
 // RequestSpotInstancesRequest is the structure of that name in the model.
 type RequestSpotInstancesRequest struct {
 	LaunchSpecification          *RequestSpotLaunchSpecification
-	TagSpecifications            []*TagSpecification
+	TagSpecifications            []*TagSpecification `wire:"TagSpecification"`
 	InstanceInterruptionBehavior *string
 	DryRun                       *bool
 	SpotPrice                    *string
@@ -8047,10 +8047,10 @@ type RequestSpotInstancesResult struct {
 
 // RequestSpotLaunchSpecification is the structure of that name in the model.
 type RequestSpotLaunchSpecification struct {
-	SecurityGroupIds    []string
-	SecurityGroups      []string
+	SecurityGroupIds    []string `wire:"SecurityGroupId"`
+	SecurityGroups      []string `wire:"SecurityGroup"`
 	AddressingType      *string
-	BlockDeviceMappings []*BlockDeviceMapping
+	BlockDeviceMappings []*BlockDeviceMapping `wire:"BlockDeviceMapping"`
 	EbsOptimized        *bool
 	IamInstanceProfile  *IamInstanceProfileSpecification
 	ImageId             *string
@@ -8058,7 +8058,7 @@ type RequestSpotLaunchSpecification struct {
 	KernelId            *string
 	KeyName             *string
 	Monitoring          *RunInstancesMonitoringEnabled
-	NetworkInterfaces   []*InstanceNetworkInterfaceSpecification
+	NetworkInterfaces   []*InstanceNetworkInterfaceSpecification `wire:"NetworkInterface"`
 	Placement           *SpotPlacement
 	RamdiskId           *string
 	SubnetId            *string
@@ -8309,7 +8309,7 @@ type RevokeClientVpnIngressResult struct {
 
 // RevokeSecurityGroupEgressRequest is the structure of that name in the model.
 type RevokeSecurityGroupEgressRequest struct {
-	SecurityGroupRuleIds       []string
+	SecurityGroupRuleIds       []string `wire:"SecurityGroupRuleId"`
 	DryRun                     *bool
 	GroupId                    *string
 	SourceSecurityGroupName    *string
@@ -8339,7 +8339,7 @@ type RevokeSecurityGroupIngressRequest struct {
 	SourceSecurityGroupName    *string
 	SourceSecurityGroupOwnerId *string
 	ToPort                     *int64
-	SecurityGroupRuleIds       []string
+	SecurityGroupRuleIds       []string `wire:"SecurityGroupRuleId"`
 	DryRun                     *bool
 }
 
@@ -8440,11 +8440,11 @@ type RunInstancesMonitoringEnabled struct {
 
 // RunInstancesRequest is the structure of that name in the model.
 type RunInstancesRequest struct {
-	BlockDeviceMappings               []*BlockDeviceMapping
+	BlockDeviceMappings               []*BlockDeviceMapping `wire:"BlockDeviceMapping"`
 	ImageId                           *string
 	InstanceType                      *string
 	Ipv6AddressCount                  *int64
-	Ipv6Addresses                     []*InstanceIpv6Address
+	Ipv6Addresses                     []*InstanceIpv6Address `wire:"Ipv6Address"`
 	KernelId                          *string
 	KeyName                           *string
 	MaxCount                          *int64
@@ -8452,20 +8452,20 @@ type RunInstancesRequest struct {
 	Monitoring                        *RunInstancesMonitoringEnabled
 	Placement                         *Placement
 	RamdiskId                         *string
-	SecurityGroupIds                  []string
-	SecurityGroups                    []string
+	SecurityGroupIds                  []string `wire:"SecurityGroupId"`
+	SecurityGroups                    []string `wire:"SecurityGroup"`
 	SubnetId                          *string
 	UserData                          *string
 	ElasticGpuSpecification           []*ElasticGpuSpecification
-	ElasticInferenceAccelerators      []*ElasticInferenceAccelerator
-	TagSpecifications                 []*TagSpecification
+	ElasticInferenceAccelerators      []*ElasticInferenceAccelerator `wire:"ElasticInferenceAccelerator"`
+	TagSpecifications                 []*TagSpecification            `wire:"TagSpecification"`
 	LaunchTemplate                    *LaunchTemplateSpecification
 	InstanceMarketOptions             *InstanceMarketOptionsRequest
 	CreditSpecification               *CreditSpecificationRequest
 	CpuOptions                        *CpuOptionsRequest
 	CapacityReservationSpecification  *CapacityReservationSpecification
 	HibernationOptions                *HibernationOptionsRequest
-	LicenseSpecifications             []*LicenseConfigurationRequest
+	LicenseSpecifications             []*LicenseConfigurationRequest `wire:"LicenseSpecification"`
 	MetadataOptions                   *InstanceMetadataOptionsRequest
 	EnclaveOptions                    *EnclaveOptionsRequest
 	PrivateDnsNameOptions             *PrivateDnsNameOptionsRequest
@@ -8478,7 +8478,7 @@ type RunInstancesRequest struct {
 	PrivateIpAddress                  *string
 	ClientToken                       *string
 	AdditionalInfo                    *string
-	NetworkInterfaces                 []*InstanceNetworkInterfaceSpecification
+	NetworkInterfaces                 []*InstanceNetworkInterfaceSpecification `wire:"NetworkInterface"`
 	IamInstanceProfile                *IamInstanceProfileSpecification
 	EbsOptimized                      *bool
 }
@@ -8740,7 +8740,7 @@ type SpotCapacityRebalance struct {
 // SpotFleetLaunchSpecification is the structure of that name in the model.
 type SpotFleetLaunchSpecification struct {
 	AddressingType       *string                                  `xml:"addressingType"`
-	BlockDeviceMappings  []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item"`
+	BlockDeviceMappings  []*BlockDeviceMapping                    `xml:"blockDeviceMapping>item" wire:"BlockDeviceMapping"`
 	EbsOptimized         *bool                                    `xml:"ebsOptimized"`
 	IamInstanceProfile   *IamInstanceProfileSpecification         `xml:"iamInstanceProfile"`
 	ImageId              *string                                  `xml:"imageId"`
@@ -8748,16 +8748,16 @@ type SpotFleetLaunchSpecification struct {
 	KernelId             *string                                  `xml:"kernelId"`
 	KeyName              *string                                  `xml:"keyName"`
 	Monitoring           *SpotFleetMonitoring                     `xml:"monitoring"`
-	NetworkInterfaces    []*InstanceNetworkInterfaceSpecification `xml:"networkInterfaceSet>item"`
+	NetworkInterfaces    []*InstanceNetworkInterfaceSpecification `xml:"networkInterfaceSet>item" wire:"NetworkInterfaceSet"`
 	Placement            *SpotPlacement                           `xml:"placement"`
 	RamdiskId            *string                                  `xml:"ramdiskId"`
 	SpotPrice            *string                                  `xml:"spotPrice"`
 	SubnetId             *string                                  `xml:"subnetId"`
 	UserData             *string                                  `xml:"userData"`
 	WeightedCapacity     *float64                                 `xml:"weightedCapacity"`
-	TagSpecifications    []*SpotFleetTagSpecification             `xml:"tagSpecificationSet>item"`
+	TagSpecifications    []*SpotFleetTagSpecification             `xml:"tagSpecificationSet>item" wire:"TagSpecificationSet"`
 	InstanceRequirements *InstanceRequirements                    `xml:"instanceRequirements"`
-	SecurityGroups       []*GroupIdentifier                       `xml:"groupSet>item"`
+	SecurityGroups       []*GroupIdentifier                       `xml:"groupSet>item" wire:"GroupSet"`
 }
 
 // SpotFleetMonitoring is the structure of that name in the model.
@@ -8802,13 +8802,13 @@ type SpotFleetRequestConfigData struct {
 	InstancePoolsToUseCount          *int64                          `xml:"instancePoolsToUseCount"`
 	Context                          *string                         `xml:"context"`
 	TargetCapacityUnitType           *string                         `xml:"targetCapacityUnitType"`
-	TagSpecifications                []*TagSpecification             `xml:"TagSpecification>item"`
+	TagSpecifications                []*TagSpecification             `xml:"TagSpecification>item" wire:"TagSpecification"`
 }
 
 // SpotFleetTagSpecification is the structure of that name in the model.
 type SpotFleetTagSpecification struct {
 	ResourceType *string `xml:"resourceType"`
-	Tags         []*Tag  `xml:"tag>item"`
+	Tags         []*Tag  `xml:"tag>item" wire:"Tag"`
 }
 
 // SpotInstanceRequest is the structure of that name in the model.
@@ -8926,7 +8926,7 @@ type StaleSecurityGroup struct {
 
 // StartInstancesRequest is the structure of that name in the model.
 type StartInstancesRequest struct {
-	InstanceIds    []string
+	InstanceIds    []string `wire:"InstanceId"`
 	AdditionalInfo *string
 	DryRun         *bool
 }
@@ -8939,10 +8939,10 @@ type StartInstancesResult struct {
 // StartNetworkInsightsAnalysisRequest is the structure of that name in the model.
 type StartNetworkInsightsAnalysisRequest struct {
 	NetworkInsightsPathId *string
-	AdditionalAccounts    []string
-	FilterInArns          []string
+	AdditionalAccounts    []string `wire:"AdditionalAccount"`
+	FilterInArns          []string `wire:"FilterInArn"`
 	DryRun                *bool
-	TagSpecifications     []*TagSpecification
+	TagSpecifications     []*TagSpecification `wire:"TagSpecification"`
 	ClientToken           *string
 }
 
@@ -8959,7 +8959,7 @@ type StateReason struct {
 
 // StopInstancesRequest is the structure of that name in the model.
 type StopInstancesRequest struct {
-	InstanceIds    []string
+	InstanceIds    []string `wire:"InstanceId"`
 	Hibernate      *bool
 	SkipOsShutdown *bool
 	DryRun         *bool
@@ -9070,7 +9070,7 @@ type TagFieldSpecificationResponse struct {
 // TagSpecification is the structure of that name in the model.
 type TagSpecification struct {
 	ResourceType *string `xml:"resourceType"`
-	Tags         []*Tag  `xml:"Tag>item"`
+	Tags         []*Tag  `xml:"Tag>item" wire:"Tag"`
 }
 
 // TargetCapacitySpecification is the structure of that name in the model.
@@ -9137,7 +9137,7 @@ type TerminateConnectionStatus struct {
 
 // TerminateInstancesRequest is the structure of that name in the model.
 type TerminateInstancesRequest struct {
-	InstanceIds    []string
+	InstanceIds    []string `wire:"InstanceId"`
 	Force          *bool
 	SkipOsShutdown *bool
 	DryRun         *bool
@@ -9270,7 +9270,7 @@ type TunnelOption struct {
 
 // UnassignIpv6AddressesRequest is the structure of that name in the model.
 type UnassignIpv6AddressesRequest struct {
-	Ipv6Prefixes       []string
+	Ipv6Prefixes       []string `wire:"Ipv6Prefix"`
 	NetworkInterfaceId *string
 	Ipv6Addresses      []string
 }
@@ -9284,9 +9284,9 @@ type UnassignIpv6AddressesResult struct {
 
 // UnassignPrivateIpAddressesRequest is the structure of that name in the model.
 type UnassignPrivateIpAddressesRequest struct {
-	Ipv4Prefixes       []string
+	Ipv4Prefixes       []string `wire:"Ipv4Prefix"`
 	NetworkInterfaceId *string
-	PrivateIpAddresses []string
+	PrivateIpAddresses []string `wire:"PrivateIpAddress"`
 }
 
 // UnlockSnapshotRequest is the structure of that name in the model.
@@ -9302,7 +9302,7 @@ type UnlockSnapshotResult struct {
 
 // UnmonitorInstancesRequest is the structure of that name in the model.
 type UnmonitorInstancesRequest struct {
-	InstanceIds []string
+	InstanceIds []string `wire:"InstanceId"`
 	DryRun      *bool
 }
 
@@ -9341,7 +9341,7 @@ type UpdateSecurityGroupRuleDescriptionsEgressRequest struct {
 	GroupId                       *string
 	GroupName                     *string
 	IpPermissions                 []*IpPermission
-	SecurityGroupRuleDescriptions []*SecurityGroupRuleDescription
+	SecurityGroupRuleDescriptions []*SecurityGroupRuleDescription `wire:"SecurityGroupRuleDescription"`
 }
 
 // UpdateSecurityGroupRuleDescriptionsEgressResult is the structure of that name in the model.
@@ -9355,7 +9355,7 @@ type UpdateSecurityGroupRuleDescriptionsIngressRequest struct {
 	GroupId                       *string
 	GroupName                     *string
 	IpPermissions                 []*IpPermission
-	SecurityGroupRuleDescriptions []*SecurityGroupRuleDescription
+	SecurityGroupRuleDescriptions []*SecurityGroupRuleDescription `wire:"SecurityGroupRuleDescription"`
 }
 
 // UpdateSecurityGroupRuleDescriptionsIngressResult is the structure of that name in the model.

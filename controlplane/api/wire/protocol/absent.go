@@ -28,7 +28,7 @@ func Absent(signs string, restXML bool, r *http.Request) *Service {
 		p = RESTXML
 	case r.Header.Get(smithyProtocol) != "":
 		p = CBOR
-	case r.Header.Get(target) != "" && strings.HasPrefix(kind, JSON10.contentType()):
+	case r.Header.Get(target) != "" && strings.HasPrefix(kind, JSON10.ContentType()):
 		p = JSON10
 	case r.Header.Get(target) != "":
 		p = JSON11

@@ -132,7 +132,8 @@ func (f failure) AppendDocument(w *document.Writer) {
 	w.EndMap()
 }
 
-func (p Protocol) contentType() string {
+// ContentType returns the media type of the protocol's responses.
+func (p Protocol) ContentType() string {
 	switch p {
 	case JSON10:
 		return "application/x-amz-json-1.0"
@@ -148,7 +149,7 @@ func (p Protocol) contentType() string {
 
 // SetHead sets the headers of an answer, or of the error e.
 func (s *Service) SetHead(p Protocol, h http.Header, e *apierr.Error) {
-	h.Set("Content-Type", p.contentType())
+	h.Set("Content-Type", p.ContentType())
 	if p == CBOR {
 		h.Set(smithyProtocol, rpcV2)
 	}

@@ -108,7 +108,7 @@ func (s *Service) Spoken(r *http.Request) Protocol {
 		shown = CBOR
 	case r.Header.Get(target) != "":
 		shown = JSON11
-		if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); kind == JSON10.contentType() {
+		if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); kind == JSON10.ContentType() {
 			shown = JSON10
 		}
 	}

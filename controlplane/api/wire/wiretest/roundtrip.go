@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/document"
 	"github.com/micacloud/mica/controlplane/api/wire/protocol"
 	"github.com/micacloud/mica/controlplane/api/wire/query"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // Table makes an empty request and an empty answer of each action.
@@ -48,7 +49,30 @@ func requests(t *testing.T, service *wire.Service, p protocol.Protocol, table Ta
 			if d := cmp.Diff(read(t, want.Params), read(t, mustJSON(t, in))); d != "" {
 				t.Fatalf("%s (-sent +decoded):\n%s", action, d)
 			}
+			if p == service.Protocols[0] && p != protocol.RESTXML {
+				checkOwnRequest(t, service, action, in)
+			}
 		}
+	}
+}
+
+// checkOwnRequest checks that Mica's own client sends what botocore has sent.
+func checkOwnRequest(t *testing.T, service *wire.Service, action string, in query.Decodable) {
+	r, body, err := client.Encode(service, action, in)
+	if err != nil {
+		t.Fatalf("%s: %v", action, err)
+	}
+
+	sent := Sample{Method: r.Method, URL: "http://mica" + r.URL.String(), Headers: map[string]string{}, Body: body}
+	for name := range r.Header {
+		sent.Headers[name] = r.Header.Get(name)
+	}
+	again := reflect.New(reflect.TypeOf(in).Elem()).Interface().(query.Decodable)
+	if err := decode(service, service.Protocols[0], action, sent, again); err != nil {
+		t.Fatalf("%s from Mica's client: %v\nfrom %s %s", action, err, sent.URL, body)
+	}
+	if d := cmp.Diff(in, again); d != "" {
+		t.Fatalf("%s (-botocore +Mica's client):\n%s", action, d)
 	}
 }
 
@@ -115,6 +139,12 @@ func answers(t *testing.T, service *wire.Service, p protocol.Protocol, table Tab
 			}
 			if d := cmp.Diff(encoded, parsed); d != "" {
 				t.Fatalf("%s (-encoded +read):\n%s", action, d)
+			}
+
+			if _, own := sample(); p == service.Protocols[0] && p != protocol.RESTXML {
+				if err := client.Decode(service, action, head, body, own); err != nil || !cmp.Equal(out, own) {
+					t.Fatalf("%s: %v (-encoded +read by Mica's client):\n%s", action, err, cmp.Diff(out, own))
+				}
 			}
 		}
 	}

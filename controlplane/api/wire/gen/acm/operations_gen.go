@@ -16,6 +16,42 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*ImportCertificateRequest) Operation() (*protocol.Service, string, *ImportCertificateResponse) {
+	return Service, "ImportCertificate", new(ImportCertificateResponse)
+}
+func (*RequestCertificateRequest) Operation() (*protocol.Service, string, *RequestCertificateResponse) {
+	return Service, "RequestCertificate", new(RequestCertificateResponse)
+}
+func (*RenewCertificateRequest) Operation() (*protocol.Service, string, *RenewCertificateResult) {
+	return Service, "RenewCertificate", new(RenewCertificateResult)
+}
+func (*UpdateCertificateOptionsRequest) Operation() (*protocol.Service, string, *UpdateCertificateOptionsResult) {
+	return Service, "UpdateCertificateOptions", new(UpdateCertificateOptionsResult)
+}
+func (*DescribeCertificateRequest) Operation() (*protocol.Service, string, *DescribeCertificateResponse) {
+	return Service, "DescribeCertificate", new(DescribeCertificateResponse)
+}
+func (*GetCertificateRequest) Operation() (*protocol.Service, string, *GetCertificateResponse) {
+	return Service, "GetCertificate", new(GetCertificateResponse)
+}
+func (*ListCertificatesRequest) Operation() (*protocol.Service, string, *ListCertificatesResponse) {
+	return Service, "ListCertificates", new(ListCertificatesResponse)
+}
+func (*DeleteCertificateRequest) Operation() (*protocol.Service, string, *DeleteCertificateResult) {
+	return Service, "DeleteCertificate", new(DeleteCertificateResult)
+}
+func (*AddTagsToCertificateRequest) Operation() (*protocol.Service, string, *AddTagsToCertificateResult) {
+	return Service, "AddTagsToCertificate", new(AddTagsToCertificateResult)
+}
+func (*RemoveTagsFromCertificateRequest) Operation() (*protocol.Service, string, *RemoveTagsFromCertificateResult) {
+	return Service, "RemoveTagsFromCertificate", new(RemoveTagsFromCertificateResult)
+}
+func (*ListTagsForCertificateRequest) Operation() (*protocol.Service, string, *ListTagsForCertificateResponse) {
+	return Service, "ListTagsForCertificate", new(ListTagsForCertificateResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AddTagsToCertificate",

@@ -124,7 +124,7 @@ type ExtendedKeyUsage struct {
 
 // Filters is the structure of that name in the model.
 type Filters struct {
-	KeyTypes []string
+	KeyTypes []string `wire:"keyTypes"`
 }
 
 // GetCertificateRequest is the structure of that name in the model.

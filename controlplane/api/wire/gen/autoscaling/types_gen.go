@@ -58,12 +58,12 @@ type Alarm struct {
 
 // AlarmSpecification is the structure of that name in the model.
 type AlarmSpecification struct {
-	Alarms []string `xml:"Alarms>member"`
+	Alarms []string `xml:"Alarms>member" wire:"Alarms.member"`
 }
 
 // AttachInstancesQuery is the structure of that name in the model.
 type AttachInstancesQuery struct {
-	InstanceIds          []string
+	InstanceIds          []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName *string
 }
 
@@ -74,7 +74,7 @@ type AttachLoadBalancerTargetGroupsResultType struct {
 // AttachLoadBalancerTargetGroupsType is the structure of that name in the model.
 type AttachLoadBalancerTargetGroupsType struct {
 	AutoScalingGroupName *string
-	TargetGroupARNs      []string
+	TargetGroupARNs      []string `wire:"TargetGroupARNs.member"`
 }
 
 // AttachTrafficSourcesResultType is the structure of that name in the model.
@@ -84,7 +84,7 @@ type AttachTrafficSourcesResultType struct {
 // AttachTrafficSourcesType is the structure of that name in the model.
 type AttachTrafficSourcesType struct {
 	AutoScalingGroupName     *string
-	TrafficSources           []*TrafficSourceIdentifier
+	TrafficSources           []*TrafficSourceIdentifier `wire:"TrafficSources.member"`
 	SkipZonalShiftValidation *bool
 }
 
@@ -136,11 +136,11 @@ type AutoScalingGroup struct {
 
 // AutoScalingGroupNamesType is the structure of that name in the model.
 type AutoScalingGroupNamesType struct {
-	AutoScalingGroupNames []string
+	AutoScalingGroupNames []string `wire:"AutoScalingGroupNames.member"`
 	IncludeInstances      *bool
 	NextToken             *string
 	MaxRecords            *int64
-	Filters               []*Filter
+	Filters               []*Filter `wire:"Filters.member"`
 }
 
 // AutoScalingGroupsType is the structure of that name in the model.
@@ -201,7 +201,7 @@ type BatchDeleteScheduledActionAnswer struct {
 // BatchDeleteScheduledActionType is the structure of that name in the model.
 type BatchDeleteScheduledActionType struct {
 	AutoScalingGroupName *string
-	ScheduledActionNames []string
+	ScheduledActionNames []string `wire:"ScheduledActionNames.member"`
 }
 
 // BatchPutScheduledUpdateGroupActionAnswer is the structure of that name in the model.
@@ -212,7 +212,7 @@ type BatchPutScheduledUpdateGroupActionAnswer struct {
 // BatchPutScheduledUpdateGroupActionType is the structure of that name in the model.
 type BatchPutScheduledUpdateGroupActionType struct {
 	AutoScalingGroupName        *string
-	ScheduledUpdateGroupActions []*ScheduledUpdateGroupActionRequest
+	ScheduledUpdateGroupActions []*ScheduledUpdateGroupActionRequest `wire:"ScheduledUpdateGroupActions.member"`
 }
 
 // BlockDeviceMapping is the structure of that name in the model.
@@ -247,8 +247,8 @@ type CapacityReservationSpecification struct {
 
 // CapacityReservationTarget is the structure of that name in the model.
 type CapacityReservationTarget struct {
-	CapacityReservationIds               []string `xml:"CapacityReservationIds>member"`
-	CapacityReservationResourceGroupArns []string `xml:"CapacityReservationResourceGroupArns>member"`
+	CapacityReservationIds               []string `xml:"CapacityReservationIds>member" wire:"CapacityReservationIds.member"`
+	CapacityReservationResourceGroupArns []string `xml:"CapacityReservationResourceGroupArns>member" wire:"CapacityReservationResourceGroupArns.member"`
 }
 
 // CompleteLifecycleActionAnswer is the structure of that name in the model.
@@ -266,7 +266,7 @@ type CompleteLifecycleActionType struct {
 
 // CpuPerformanceFactorRequest is the structure of that name in the model.
 type CpuPerformanceFactorRequest struct {
-	References []*PerformanceFactorReferenceRequest `xml:"Reference>item"`
+	References []*PerformanceFactorReferenceRequest `xml:"Reference>item" wire:"Reference.item"`
 }
 
 // CreateAutoScalingGroupType is the structure of that name in the model.
@@ -280,26 +280,26 @@ type CreateAutoScalingGroupType struct {
 	MaxSize                          *int64
 	DesiredCapacity                  *int64
 	DefaultCooldown                  *int64
-	AvailabilityZones                []string
-	AvailabilityZoneIds              []string
-	LoadBalancerNames                []string
-	TargetGroupARNs                  []string
+	AvailabilityZones                []string `wire:"AvailabilityZones.member"`
+	AvailabilityZoneIds              []string `wire:"AvailabilityZoneIds.member"`
+	LoadBalancerNames                []string `wire:"LoadBalancerNames.member"`
+	TargetGroupARNs                  []string `wire:"TargetGroupARNs.member"`
 	HealthCheckType                  *string
 	HealthCheckGracePeriod           *int64
 	PlacementGroup                   *string
 	VPCZoneIdentifier                *string
-	TerminationPolicies              []string
+	TerminationPolicies              []string `wire:"TerminationPolicies.member"`
 	NewInstancesProtectedFromScaleIn *bool
 	CapacityRebalance                *bool
-	LifecycleHookSpecificationList   []*LifecycleHookSpecification
+	LifecycleHookSpecificationList   []*LifecycleHookSpecification `wire:"LifecycleHookSpecificationList.member"`
 	DeletionProtection               *string
-	Tags                             []*Tag
+	Tags                             []*Tag `wire:"Tags.member"`
 	ServiceLinkedRoleARN             *string
 	MaxInstanceLifetime              *int64
 	Context                          *string
 	DesiredCapacityType              *string
 	DefaultInstanceWarmup            *int64
-	TrafficSources                   []*TrafficSourceIdentifier
+	TrafficSources                   []*TrafficSourceIdentifier `wire:"TrafficSources.member"`
 	InstanceMaintenancePolicy        *InstanceMaintenancePolicy
 	AvailabilityZoneDistribution     *AvailabilityZoneDistribution
 	SkipZonalShiftValidation         *bool
@@ -311,13 +311,13 @@ type CreateLaunchConfigurationType struct {
 	LaunchConfigurationName  *string
 	ImageId                  *string
 	KeyName                  *string
-	SecurityGroups           []string
+	SecurityGroups           []string `wire:"SecurityGroups.member"`
 	UserData                 *string
 	InstanceId               *string
 	InstanceType             *string
 	KernelId                 *string
 	RamdiskId                *string
-	BlockDeviceMappings      []*BlockDeviceMapping
+	BlockDeviceMappings      []*BlockDeviceMapping `wire:"BlockDeviceMappings.member"`
 	InstanceMonitoring       *InstanceMonitoring
 	SpotPrice                *string
 	IamInstanceProfile       *string
@@ -329,18 +329,18 @@ type CreateLaunchConfigurationType struct {
 
 // CreateOrUpdateTagsType is the structure of that name in the model.
 type CreateOrUpdateTagsType struct {
-	Tags []*Tag
+	Tags []*Tag `wire:"Tags.member"`
 }
 
 // CustomizedMetricSpecification is the structure of that name in the model.
 type CustomizedMetricSpecification struct {
 	MetricName *string                          `xml:"MetricName"`
 	Namespace  *string                          `xml:"Namespace"`
-	Dimensions []*MetricDimension               `xml:"Dimensions>member"`
+	Dimensions []*MetricDimension               `xml:"Dimensions>member" wire:"Dimensions.member"`
 	Statistic  *string                          `xml:"Statistic"`
 	Unit       *string                          `xml:"Unit"`
 	Period     *int64                           `xml:"Period"`
-	Metrics    []*TargetTrackingMetricDataQuery `xml:"Metrics>member"`
+	Metrics    []*TargetTrackingMetricDataQuery `xml:"Metrics>member" wire:"Metrics.member"`
 }
 
 // DeleteAutoScalingGroupType is the structure of that name in the model.
@@ -379,7 +379,7 @@ type DeleteScheduledActionType struct {
 
 // DeleteTagsType is the structure of that name in the model.
 type DeleteTagsType struct {
-	Tags []*Tag
+	Tags []*Tag `wire:"Tags.member"`
 }
 
 // DeleteWarmPoolAnswer is the structure of that name in the model.
@@ -415,7 +415,7 @@ type DescribeAdjustmentTypesRequest struct {
 
 // DescribeAutoScalingInstancesType is the structure of that name in the model.
 type DescribeAutoScalingInstancesType struct {
-	InstanceIds []string
+	InstanceIds []string `wire:"InstanceIds.member"`
 	MaxRecords  *int64
 	NextToken   *string
 }
@@ -438,7 +438,7 @@ type DescribeInstanceRefreshesAnswer struct {
 // DescribeInstanceRefreshesType is the structure of that name in the model.
 type DescribeInstanceRefreshesType struct {
 	AutoScalingGroupName *string
-	InstanceRefreshIds   []string
+	InstanceRefreshIds   []string `wire:"InstanceRefreshIds.member"`
 	NextToken            *string
 	MaxRecords           *int64
 }
@@ -460,7 +460,7 @@ type DescribeLifecycleHooksAnswer struct {
 // DescribeLifecycleHooksType is the structure of that name in the model.
 type DescribeLifecycleHooksType struct {
 	AutoScalingGroupName *string
-	LifecycleHookNames   []string
+	LifecycleHookNames   []string `wire:"LifecycleHookNames.member"`
 }
 
 // DescribeLoadBalancerTargetGroupsRequest is the structure of that name in the model.
@@ -507,7 +507,7 @@ type DescribeNotificationConfigurationsAnswer struct {
 
 // DescribeNotificationConfigurationsType is the structure of that name in the model.
 type DescribeNotificationConfigurationsType struct {
-	AutoScalingGroupNames []string
+	AutoScalingGroupNames []string `wire:"AutoScalingGroupNames.member"`
 	NextToken             *string
 	MaxRecords            *int64
 }
@@ -515,20 +515,20 @@ type DescribeNotificationConfigurationsType struct {
 // DescribePoliciesType is the structure of that name in the model.
 type DescribePoliciesType struct {
 	AutoScalingGroupName *string
-	PolicyNames          []string
-	PolicyTypes          []string
+	PolicyNames          []string `wire:"PolicyNames.member"`
+	PolicyTypes          []string `wire:"PolicyTypes.member"`
 	NextToken            *string
 	MaxRecords           *int64
 }
 
 // DescribeScalingActivitiesType is the structure of that name in the model.
 type DescribeScalingActivitiesType struct {
-	ActivityIds          []string
+	ActivityIds          []string `wire:"ActivityIds.member"`
 	AutoScalingGroupName *string
 	IncludeDeletedGroups *bool
 	MaxRecords           *int64
 	NextToken            *string
-	Filters              []*Filter
+	Filters              []*Filter `wire:"Filters.member"`
 }
 
 // DescribeScalingProcessTypesRequest is the structure of that name in the model.
@@ -538,7 +538,7 @@ type DescribeScalingProcessTypesRequest struct {
 // DescribeScheduledActionsType is the structure of that name in the model.
 type DescribeScheduledActionsType struct {
 	AutoScalingGroupName *string
-	ScheduledActionNames []string
+	ScheduledActionNames []string `wire:"ScheduledActionNames.member"`
 	StartTime            *time.Time
 	EndTime              *time.Time
 	NextToken            *string
@@ -547,7 +547,7 @@ type DescribeScheduledActionsType struct {
 
 // DescribeTagsType is the structure of that name in the model.
 type DescribeTagsType struct {
-	Filters    []*Filter
+	Filters    []*Filter `wire:"Filters.member"`
 	NextToken  *string
 	MaxRecords *int64
 }
@@ -602,7 +602,7 @@ type DetachInstancesAnswer struct {
 
 // DetachInstancesQuery is the structure of that name in the model.
 type DetachInstancesQuery struct {
-	InstanceIds                    []string
+	InstanceIds                    []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName           *string
 	ShouldDecrementDesiredCapacity *bool
 }
@@ -614,7 +614,7 @@ type DetachLoadBalancerTargetGroupsResultType struct {
 // DetachLoadBalancerTargetGroupsType is the structure of that name in the model.
 type DetachLoadBalancerTargetGroupsType struct {
 	AutoScalingGroupName *string
-	TargetGroupARNs      []string
+	TargetGroupARNs      []string `wire:"TargetGroupARNs.member"`
 }
 
 // DetachTrafficSourcesResultType is the structure of that name in the model.
@@ -624,13 +624,13 @@ type DetachTrafficSourcesResultType struct {
 // DetachTrafficSourcesType is the structure of that name in the model.
 type DetachTrafficSourcesType struct {
 	AutoScalingGroupName *string
-	TrafficSources       []*TrafficSourceIdentifier
+	TrafficSources       []*TrafficSourceIdentifier `wire:"TrafficSources.member"`
 }
 
 // DisableMetricsCollectionQuery is the structure of that name in the model.
 type DisableMetricsCollectionQuery struct {
 	AutoScalingGroupName *string
-	Metrics              []string
+	Metrics              []string `wire:"Metrics.member"`
 }
 
 // DistributionSegment is the structure of that name in the model.
@@ -652,7 +652,7 @@ type Ebs struct {
 // EnableMetricsCollectionQuery is the structure of that name in the model.
 type EnableMetricsCollectionQuery struct {
 	AutoScalingGroupName *string
-	Metrics              []string
+	Metrics              []string `wire:"Metrics.member"`
 	Granularity          *string
 }
 
@@ -669,7 +669,7 @@ type EnterStandbyAnswer struct {
 
 // EnterStandbyQuery is the structure of that name in the model.
 type EnterStandbyQuery struct {
-	InstanceIds                    []string
+	InstanceIds                    []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName           *string
 	ShouldDecrementDesiredCapacity *bool
 }
@@ -690,7 +690,7 @@ type ExitStandbyAnswer struct {
 
 // ExitStandbyQuery is the structure of that name in the model.
 type ExitStandbyQuery struct {
-	InstanceIds          []string
+	InstanceIds          []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName *string
 }
 
@@ -704,7 +704,7 @@ type FailedScheduledUpdateGroupActionRequest struct {
 // Filter is the structure of that name in the model.
 type Filter struct {
 	Name   *string
-	Values []string
+	Values []string `wire:"Values.member"`
 }
 
 // GetPredictiveScalingForecastAnswer is the structure of that name in the model.
@@ -799,10 +799,10 @@ type InstanceRefreshWarmPoolProgress struct {
 type InstanceRequirements struct {
 	VCpuCount                                      *VCpuCountRequest                  `xml:"VCpuCount"`
 	MemoryMiB                                      *MemoryMiBRequest                  `xml:"MemoryMiB"`
-	CpuManufacturers                               []string                           `xml:"CpuManufacturers>member"`
+	CpuManufacturers                               []string                           `xml:"CpuManufacturers>member" wire:"CpuManufacturers.member"`
 	MemoryGiBPerVCpu                               *MemoryGiBPerVCpuRequest           `xml:"MemoryGiBPerVCpu"`
-	ExcludedInstanceTypes                          []string                           `xml:"ExcludedInstanceTypes>member"`
-	InstanceGenerations                            []string                           `xml:"InstanceGenerations>member"`
+	ExcludedInstanceTypes                          []string                           `xml:"ExcludedInstanceTypes>member" wire:"ExcludedInstanceTypes.member"`
+	InstanceGenerations                            []string                           `xml:"InstanceGenerations>member" wire:"InstanceGenerations.member"`
 	SpotMaxPricePercentageOverLowestPrice          *int64                             `xml:"SpotMaxPricePercentageOverLowestPrice"`
 	MaxSpotPriceAsPercentageOfOptimalOnDemandPrice *int64                             `xml:"MaxSpotPriceAsPercentageOfOptimalOnDemandPrice"`
 	OnDemandMaxPricePercentageOverLowestPrice      *int64                             `xml:"OnDemandMaxPricePercentageOverLowestPrice"`
@@ -811,16 +811,16 @@ type InstanceRequirements struct {
 	RequireHibernateSupport                        *bool                              `xml:"RequireHibernateSupport"`
 	NetworkInterfaceCount                          *NetworkInterfaceCountRequest      `xml:"NetworkInterfaceCount"`
 	LocalStorage                                   *string                            `xml:"LocalStorage"`
-	LocalStorageTypes                              []string                           `xml:"LocalStorageTypes>member"`
+	LocalStorageTypes                              []string                           `xml:"LocalStorageTypes>member" wire:"LocalStorageTypes.member"`
 	TotalLocalStorageGB                            *TotalLocalStorageGBRequest        `xml:"TotalLocalStorageGB"`
 	BaselineEbsBandwidthMbps                       *BaselineEbsBandwidthMbpsRequest   `xml:"BaselineEbsBandwidthMbps"`
-	AcceleratorTypes                               []string                           `xml:"AcceleratorTypes>member"`
+	AcceleratorTypes                               []string                           `xml:"AcceleratorTypes>member" wire:"AcceleratorTypes.member"`
 	AcceleratorCount                               *AcceleratorCountRequest           `xml:"AcceleratorCount"`
-	AcceleratorManufacturers                       []string                           `xml:"AcceleratorManufacturers>member"`
-	AcceleratorNames                               []string                           `xml:"AcceleratorNames>member"`
+	AcceleratorManufacturers                       []string                           `xml:"AcceleratorManufacturers>member" wire:"AcceleratorManufacturers.member"`
+	AcceleratorNames                               []string                           `xml:"AcceleratorNames>member" wire:"AcceleratorNames.member"`
 	AcceleratorTotalMemoryMiB                      *AcceleratorTotalMemoryMiBRequest  `xml:"AcceleratorTotalMemoryMiB"`
 	NetworkBandwidthGbps                           *NetworkBandwidthGbpsRequest       `xml:"NetworkBandwidthGbps"`
-	AllowedInstanceTypes                           []string                           `xml:"AllowedInstanceTypes>member"`
+	AllowedInstanceTypes                           []string                           `xml:"AllowedInstanceTypes>member" wire:"AllowedInstanceTypes.member"`
 	BaselinePerformanceFactors                     *BaselinePerformanceFactorsRequest `xml:"BaselinePerformanceFactors"`
 }
 
@@ -837,7 +837,7 @@ type InstancesDistribution struct {
 	SpotAllocationStrategy              *string                `xml:"SpotAllocationStrategy"`
 	SpotInstancePools                   *int64                 `xml:"SpotInstancePools"`
 	SpotMaxPrice                        *string                `xml:"SpotMaxPrice"`
-	DistributionSegments                []*DistributionSegment `xml:"DistributionSegments>member"`
+	DistributionSegments                []*DistributionSegment `xml:"DistributionSegments>member" wire:"DistributionSegments.member"`
 }
 
 // LaunchConfiguration is the structure of that name in the model.
@@ -871,7 +871,7 @@ type LaunchConfigurationNameType struct {
 
 // LaunchConfigurationNamesType is the structure of that name in the model.
 type LaunchConfigurationNamesType struct {
-	LaunchConfigurationNames []string
+	LaunchConfigurationNames []string `wire:"LaunchConfigurationNames.member"`
 	NextToken                *string
 	MaxRecords               *int64
 }
@@ -885,7 +885,7 @@ type LaunchConfigurationsType struct {
 // LaunchTemplate is the structure of that name in the model.
 type LaunchTemplate struct {
 	LaunchTemplateSpecification *LaunchTemplateSpecification `xml:"LaunchTemplateSpecification"`
-	Overrides                   []*LaunchTemplateOverrides   `xml:"Overrides>member"`
+	Overrides                   []*LaunchTemplateOverrides   `xml:"Overrides>member" wire:"Overrides.member"`
 }
 
 // LaunchTemplateOverrides is the structure of that name in the model.
@@ -963,7 +963,7 @@ type MemoryMiBRequest struct {
 type Metric struct {
 	Namespace  *string            `xml:"Namespace"`
 	MetricName *string            `xml:"MetricName"`
-	Dimensions []*MetricDimension `xml:"Dimensions>member"`
+	Dimensions []*MetricDimension `xml:"Dimensions>member" wire:"Dimensions.member"`
 }
 
 // MetricCollectionType is the structure of that name in the model.
@@ -1053,7 +1053,7 @@ type PredefinedMetricSpecification struct {
 
 // PredictiveScalingConfiguration is the structure of that name in the model.
 type PredictiveScalingConfiguration struct {
-	MetricSpecifications      []*PredictiveScalingMetricSpecification `xml:"MetricSpecifications>member"`
+	MetricSpecifications      []*PredictiveScalingMetricSpecification `xml:"MetricSpecifications>member" wire:"MetricSpecifications.member"`
 	Mode                      *string                                 `xml:"Mode"`
 	SchedulingBufferTime      *int64                                  `xml:"SchedulingBufferTime"`
 	MaxCapacityBreachBehavior *string                                 `xml:"MaxCapacityBreachBehavior"`
@@ -1062,17 +1062,17 @@ type PredictiveScalingConfiguration struct {
 
 // PredictiveScalingCustomizedCapacityMetric is the structure of that name in the model.
 type PredictiveScalingCustomizedCapacityMetric struct {
-	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member" wire:"MetricDataQueries.member"`
 }
 
 // PredictiveScalingCustomizedLoadMetric is the structure of that name in the model.
 type PredictiveScalingCustomizedLoadMetric struct {
-	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member" wire:"MetricDataQueries.member"`
 }
 
 // PredictiveScalingCustomizedScalingMetric is the structure of that name in the model.
 type PredictiveScalingCustomizedScalingMetric struct {
-	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member"`
+	MetricDataQueries []*MetricDataQuery `xml:"MetricDataQueries>member" wire:"MetricDataQueries.member"`
 }
 
 // PredictiveScalingMetricSpecification is the structure of that name in the model.
@@ -1134,7 +1134,7 @@ type PutLifecycleHookType struct {
 type PutNotificationConfigurationType struct {
 	AutoScalingGroupName *string
 	TopicARN             *string
-	NotificationTypes    []string
+	NotificationTypes    []string `wire:"NotificationTypes.member"`
 }
 
 // PutScalingPolicyType is the structure of that name in the model.
@@ -1148,7 +1148,7 @@ type PutScalingPolicyType struct {
 	ScalingAdjustment              *int64
 	Cooldown                       *int64
 	MetricAggregationType          *string
-	StepAdjustments                []*StepAdjustment
+	StepAdjustments                []*StepAdjustment `wire:"StepAdjustments.member"`
 	EstimatedInstanceWarmup        *int64
 	TargetTrackingConfiguration    *TargetTrackingConfiguration
 	Enabled                        *bool
@@ -1198,7 +1198,7 @@ type RecordLifecycleActionHeartbeatType struct {
 type RefreshPreferences struct {
 	MinHealthyPercentage      *int64              `xml:"MinHealthyPercentage"`
 	InstanceWarmup            *int64              `xml:"InstanceWarmup"`
-	CheckpointPercentages     []int64             `xml:"CheckpointPercentages>member"`
+	CheckpointPercentages     []int64             `xml:"CheckpointPercentages>member" wire:"CheckpointPercentages.member"`
 	CheckpointDelay           *int64              `xml:"CheckpointDelay"`
 	SkipMatching              *bool               `xml:"SkipMatching"`
 	AutoRollback              *bool               `xml:"AutoRollback"`
@@ -1256,7 +1256,7 @@ type ScalingPolicy struct {
 // ScalingProcessQuery is the structure of that name in the model.
 type ScalingProcessQuery struct {
 	AutoScalingGroupName *string
-	ScalingProcesses     []string
+	ScalingProcesses     []string `wire:"ScalingProcesses.member"`
 }
 
 // ScheduledActionsType is the structure of that name in the model.
@@ -1312,7 +1312,7 @@ type SetInstanceProtectionAnswer struct {
 
 // SetInstanceProtectionQuery is the structure of that name in the model.
 type SetInstanceProtectionQuery struct {
-	InstanceIds          []string
+	InstanceIds          []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName *string
 	ProtectedFromScaleIn *bool
 }
@@ -1396,7 +1396,7 @@ type TargetTrackingMetricStat struct {
 // TerminateInstanceInAutoScalingGroupType is the structure of that name in the model.
 type TerminateInstanceInAutoScalingGroupType struct {
 	InstanceId                     *string
-	InstanceIds                    []string
+	InstanceIds                    []string `wire:"InstanceIds.member"`
 	AutoScalingGroupName           *string
 	ShouldDecrementDesiredCapacity *bool
 }
@@ -1431,13 +1431,13 @@ type UpdateAutoScalingGroupType struct {
 	MaxSize                          *int64
 	DesiredCapacity                  *int64
 	DefaultCooldown                  *int64
-	AvailabilityZones                []string
-	AvailabilityZoneIds              []string
+	AvailabilityZones                []string `wire:"AvailabilityZones.member"`
+	AvailabilityZoneIds              []string `wire:"AvailabilityZoneIds.member"`
 	HealthCheckType                  *string
 	HealthCheckGracePeriod           *int64
 	PlacementGroup                   *string
 	VPCZoneIdentifier                *string
-	TerminationPolicies              []string
+	TerminationPolicies              []string `wire:"TerminationPolicies.member"`
 	NewInstancesProtectedFromScaleIn *bool
 	ServiceLinkedRoleARN             *string
 	MaxInstanceLifetime              *int64

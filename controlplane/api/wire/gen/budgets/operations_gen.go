@@ -19,6 +19,63 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateBudgetRequest) Operation() (*protocol.Service, string, *CreateBudgetResponse) {
+	return Service, "CreateBudget", new(CreateBudgetResponse)
+}
+func (*DescribeBudgetRequest) Operation() (*protocol.Service, string, *DescribeBudgetResponse) {
+	return Service, "DescribeBudget", new(DescribeBudgetResponse)
+}
+func (*DescribeBudgetsRequest) Operation() (*protocol.Service, string, *DescribeBudgetsResponse) {
+	return Service, "DescribeBudgets", new(DescribeBudgetsResponse)
+}
+func (*UpdateBudgetRequest) Operation() (*protocol.Service, string, *UpdateBudgetResponse) {
+	return Service, "UpdateBudget", new(UpdateBudgetResponse)
+}
+func (*DeleteBudgetRequest) Operation() (*protocol.Service, string, *DeleteBudgetResponse) {
+	return Service, "DeleteBudget", new(DeleteBudgetResponse)
+}
+func (*DescribeBudgetPerformanceHistoryRequest) Operation() (*protocol.Service, string, *DescribeBudgetPerformanceHistoryResponse) {
+	return Service, "DescribeBudgetPerformanceHistory", new(DescribeBudgetPerformanceHistoryResponse)
+}
+func (*CreateNotificationRequest) Operation() (*protocol.Service, string, *CreateNotificationResponse) {
+	return Service, "CreateNotification", new(CreateNotificationResponse)
+}
+func (*DescribeNotificationsForBudgetRequest) Operation() (*protocol.Service, string, *DescribeNotificationsForBudgetResponse) {
+	return Service, "DescribeNotificationsForBudget", new(DescribeNotificationsForBudgetResponse)
+}
+func (*DescribeBudgetNotificationsForAccountRequest) Operation() (*protocol.Service, string, *DescribeBudgetNotificationsForAccountResponse) {
+	return Service, "DescribeBudgetNotificationsForAccount", new(DescribeBudgetNotificationsForAccountResponse)
+}
+func (*UpdateNotificationRequest) Operation() (*protocol.Service, string, *UpdateNotificationResponse) {
+	return Service, "UpdateNotification", new(UpdateNotificationResponse)
+}
+func (*DeleteNotificationRequest) Operation() (*protocol.Service, string, *DeleteNotificationResponse) {
+	return Service, "DeleteNotification", new(DeleteNotificationResponse)
+}
+func (*CreateSubscriberRequest) Operation() (*protocol.Service, string, *CreateSubscriberResponse) {
+	return Service, "CreateSubscriber", new(CreateSubscriberResponse)
+}
+func (*DescribeSubscribersForNotificationRequest) Operation() (*protocol.Service, string, *DescribeSubscribersForNotificationResponse) {
+	return Service, "DescribeSubscribersForNotification", new(DescribeSubscribersForNotificationResponse)
+}
+func (*UpdateSubscriberRequest) Operation() (*protocol.Service, string, *UpdateSubscriberResponse) {
+	return Service, "UpdateSubscriber", new(UpdateSubscriberResponse)
+}
+func (*DeleteSubscriberRequest) Operation() (*protocol.Service, string, *DeleteSubscriberResponse) {
+	return Service, "DeleteSubscriber", new(DeleteSubscriberResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateBudget",

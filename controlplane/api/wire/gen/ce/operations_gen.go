@@ -13,6 +13,42 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*GetCostAndUsageRequest) Operation() (*protocol.Service, string, *GetCostAndUsageResponse) {
+	return Service, "GetCostAndUsage", new(GetCostAndUsageResponse)
+}
+func (*GetDimensionValuesRequest) Operation() (*protocol.Service, string, *GetDimensionValuesResponse) {
+	return Service, "GetDimensionValues", new(GetDimensionValuesResponse)
+}
+func (*GetTagsRequest) Operation() (*protocol.Service, string, *GetTagsResponse) {
+	return Service, "GetTags", new(GetTagsResponse)
+}
+func (*GetCostForecastRequest) Operation() (*protocol.Service, string, *GetCostForecastResponse) {
+	return Service, "GetCostForecast", new(GetCostForecastResponse)
+}
+func (*GetUsageForecastRequest) Operation() (*protocol.Service, string, *GetUsageForecastResponse) {
+	return Service, "GetUsageForecast", new(GetUsageForecastResponse)
+}
+func (*ListCostAllocationTagsRequest) Operation() (*protocol.Service, string, *ListCostAllocationTagsResponse) {
+	return Service, "ListCostAllocationTags", new(ListCostAllocationTagsResponse)
+}
+func (*UpdateCostAllocationTagsStatusRequest) Operation() (*protocol.Service, string, *UpdateCostAllocationTagsStatusResponse) {
+	return Service, "UpdateCostAllocationTagsStatus", new(UpdateCostAllocationTagsStatusResponse)
+}
+func (*GetReservationCoverageRequest) Operation() (*protocol.Service, string, *GetReservationCoverageResponse) {
+	return Service, "GetReservationCoverage", new(GetReservationCoverageResponse)
+}
+func (*GetReservationUtilizationRequest) Operation() (*protocol.Service, string, *GetReservationUtilizationResponse) {
+	return Service, "GetReservationUtilization", new(GetReservationUtilizationResponse)
+}
+func (*GetSavingsPlansCoverageRequest) Operation() (*protocol.Service, string, *GetSavingsPlansCoverageResponse) {
+	return Service, "GetSavingsPlansCoverage", new(GetSavingsPlansCoverageResponse)
+}
+func (*GetSavingsPlansUtilizationRequest) Operation() (*protocol.Service, string, *GetSavingsPlansUtilizationResponse) {
+	return Service, "GetSavingsPlansUtilization", new(GetSavingsPlansUtilizationResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateAnomalyMonitor",

@@ -13,6 +13,54 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*LookupEventsRequest) Operation() (*protocol.Service, string, *LookupEventsResponse) {
+	return Service, "LookupEvents", new(LookupEventsResponse)
+}
+func (*CreateTrailRequest) Operation() (*protocol.Service, string, *CreateTrailResponse) {
+	return Service, "CreateTrail", new(CreateTrailResponse)
+}
+func (*UpdateTrailRequest) Operation() (*protocol.Service, string, *UpdateTrailResponse) {
+	return Service, "UpdateTrail", new(UpdateTrailResponse)
+}
+func (*DeleteTrailRequest) Operation() (*protocol.Service, string, *DeleteTrailResponse) {
+	return Service, "DeleteTrail", new(DeleteTrailResponse)
+}
+func (*GetTrailRequest) Operation() (*protocol.Service, string, *GetTrailResponse) {
+	return Service, "GetTrail", new(GetTrailResponse)
+}
+func (*DescribeTrailsRequest) Operation() (*protocol.Service, string, *DescribeTrailsResponse) {
+	return Service, "DescribeTrails", new(DescribeTrailsResponse)
+}
+func (*ListTrailsRequest) Operation() (*protocol.Service, string, *ListTrailsResponse) {
+	return Service, "ListTrails", new(ListTrailsResponse)
+}
+func (*StartLoggingRequest) Operation() (*protocol.Service, string, *StartLoggingResponse) {
+	return Service, "StartLogging", new(StartLoggingResponse)
+}
+func (*StopLoggingRequest) Operation() (*protocol.Service, string, *StopLoggingResponse) {
+	return Service, "StopLogging", new(StopLoggingResponse)
+}
+func (*GetTrailStatusRequest) Operation() (*protocol.Service, string, *GetTrailStatusResponse) {
+	return Service, "GetTrailStatus", new(GetTrailStatusResponse)
+}
+func (*PutEventSelectorsRequest) Operation() (*protocol.Service, string, *PutEventSelectorsResponse) {
+	return Service, "PutEventSelectors", new(PutEventSelectorsResponse)
+}
+func (*GetEventSelectorsRequest) Operation() (*protocol.Service, string, *GetEventSelectorsResponse) {
+	return Service, "GetEventSelectors", new(GetEventSelectorsResponse)
+}
+func (*AddTagsRequest) Operation() (*protocol.Service, string, *AddTagsResponse) {
+	return Service, "AddTags", new(AddTagsResponse)
+}
+func (*RemoveTagsRequest) Operation() (*protocol.Service, string, *RemoveTagsResponse) {
+	return Service, "RemoveTags", new(RemoveTagsResponse)
+}
+func (*ListTagsRequest) Operation() (*protocol.Service, string, *ListTagsResponse) {
+	return Service, "ListTags", new(ListTagsResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AddTags",

@@ -83,13 +83,13 @@ type DeleteTrailResponse struct {
 
 // DescribeTrailsRequest is the structure of that name in the model.
 type DescribeTrailsRequest struct {
-	TrailNameList       []string
-	IncludeShadowTrails *bool
+	TrailNameList       []string `wire:"trailNameList"`
+	IncludeShadowTrails *bool    `wire:"includeShadowTrails"`
 }
 
 // DescribeTrailsResponse is the structure of that name in the model.
 type DescribeTrailsResponse struct {
-	TrailList []*Trail
+	TrailList []*Trail `wire:"trailList"`
 }
 
 // Event is the structure of that name in the model.

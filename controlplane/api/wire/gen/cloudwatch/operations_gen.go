@@ -23,6 +23,69 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*PutDashboardInput) Operation() (*protocol.Service, string, *PutDashboardOutput) {
+	return Service, "PutDashboard", new(PutDashboardOutput)
+}
+func (*GetDashboardInput) Operation() (*protocol.Service, string, *GetDashboardOutput) {
+	return Service, "GetDashboard", new(GetDashboardOutput)
+}
+func (*ListDashboardsInput) Operation() (*protocol.Service, string, *ListDashboardsOutput) {
+	return Service, "ListDashboards", new(ListDashboardsOutput)
+}
+func (*DeleteDashboardsInput) Operation() (*protocol.Service, string, *DeleteDashboardsOutput) {
+	return Service, "DeleteDashboards", new(DeleteDashboardsOutput)
+}
+func (*PutMetricDataInput) Operation() (*protocol.Service, string, *PutMetricDataResult) {
+	return Service, "PutMetricData", new(PutMetricDataResult)
+}
+func (*GetMetricDataInput) Operation() (*protocol.Service, string, *GetMetricDataOutput) {
+	return Service, "GetMetricData", new(GetMetricDataOutput)
+}
+func (*GetMetricStatisticsInput) Operation() (*protocol.Service, string, *GetMetricStatisticsOutput) {
+	return Service, "GetMetricStatistics", new(GetMetricStatisticsOutput)
+}
+func (*ListMetricsInput) Operation() (*protocol.Service, string, *ListMetricsOutput) {
+	return Service, "ListMetrics", new(ListMetricsOutput)
+}
+func (*PutMetricAlarmInput) Operation() (*protocol.Service, string, *PutMetricAlarmResult) {
+	return Service, "PutMetricAlarm", new(PutMetricAlarmResult)
+}
+func (*PutCompositeAlarmInput) Operation() (*protocol.Service, string, *PutCompositeAlarmResult) {
+	return Service, "PutCompositeAlarm", new(PutCompositeAlarmResult)
+}
+func (*DescribeAlarmsInput) Operation() (*protocol.Service, string, *DescribeAlarmsOutput) {
+	return Service, "DescribeAlarms", new(DescribeAlarmsOutput)
+}
+func (*DescribeAlarmsForMetricInput) Operation() (*protocol.Service, string, *DescribeAlarmsForMetricOutput) {
+	return Service, "DescribeAlarmsForMetric", new(DescribeAlarmsForMetricOutput)
+}
+func (*DeleteAlarmsInput) Operation() (*protocol.Service, string, *DeleteAlarmsResult) {
+	return Service, "DeleteAlarms", new(DeleteAlarmsResult)
+}
+func (*SetAlarmStateInput) Operation() (*protocol.Service, string, *SetAlarmStateResult) {
+	return Service, "SetAlarmState", new(SetAlarmStateResult)
+}
+func (*EnableAlarmActionsInput) Operation() (*protocol.Service, string, *EnableAlarmActionsResult) {
+	return Service, "EnableAlarmActions", new(EnableAlarmActionsResult)
+}
+func (*DisableAlarmActionsInput) Operation() (*protocol.Service, string, *DisableAlarmActionsResult) {
+	return Service, "DisableAlarmActions", new(DisableAlarmActionsResult)
+}
+func (*DescribeAlarmHistoryInput) Operation() (*protocol.Service, string, *DescribeAlarmHistoryOutput) {
+	return Service, "DescribeAlarmHistory", new(DescribeAlarmHistoryOutput)
+}
+func (*TagResourceInput) Operation() (*protocol.Service, string, *TagResourceOutput) {
+	return Service, "TagResource", new(TagResourceOutput)
+}
+func (*UntagResourceInput) Operation() (*protocol.Service, string, *UntagResourceOutput) {
+	return Service, "UntagResource", new(UntagResourceOutput)
+}
+func (*ListTagsForResourceInput) Operation() (*protocol.Service, string, *ListTagsForResourceOutput) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceOutput)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AssociateDatasetKmsKey",

@@ -75,12 +75,12 @@ type Datapoint struct {
 
 // DeleteAlarmsInput is the structure of that name in the model.
 type DeleteAlarmsInput struct {
-	AlarmNames []string
+	AlarmNames []string `wire:"AlarmNames.member"`
 }
 
 // DeleteDashboardsInput is the structure of that name in the model.
 type DeleteDashboardsInput struct {
-	DashboardNames []string
+	DashboardNames []string `wire:"DashboardNames.member"`
 }
 
 // DeleteDashboardsOutput is the structure of that name in the model.
@@ -90,7 +90,7 @@ type DeleteDashboardsOutput struct {
 // DescribeAlarmHistoryInput is the structure of that name in the model.
 type DescribeAlarmHistoryInput struct {
 	AlarmName       *string
-	AlarmTypes      []string
+	AlarmTypes      []string `wire:"AlarmTypes.member"`
 	HistoryItemType *string
 	StartDate       *time.Time
 	EndDate         *time.Time
@@ -111,7 +111,7 @@ type DescribeAlarmsForMetricInput struct {
 	Namespace         *string
 	Statistic         *string
 	ExtendedStatistic *string
-	Dimensions        []*Dimension
+	Dimensions        []*Dimension `wire:"Dimensions.member"`
 	Period            *int64
 	Unit              *string
 }
@@ -123,9 +123,9 @@ type DescribeAlarmsForMetricOutput struct {
 
 // DescribeAlarmsInput is the structure of that name in the model.
 type DescribeAlarmsInput struct {
-	AlarmNames          []string
+	AlarmNames          []string `wire:"AlarmNames.member"`
 	AlarmNamePrefix     *string
-	AlarmTypes          []string
+	AlarmTypes          []string `wire:"AlarmTypes.member"`
 	ChildrenOfAlarmName *string
 	ParentsOfAlarmName  *string
 	StateValue          *string
@@ -156,24 +156,24 @@ type DimensionFilter struct {
 
 // DisableAlarmActionsInput is the structure of that name in the model.
 type DisableAlarmActionsInput struct {
-	AlarmNames []string
+	AlarmNames []string `wire:"AlarmNames.member"`
 }
 
 // EnableAlarmActionsInput is the structure of that name in the model.
 type EnableAlarmActionsInput struct {
-	AlarmNames []string
+	AlarmNames []string `wire:"AlarmNames.member"`
 }
 
 // Entity is the structure of that name in the model.
 type Entity struct {
-	KeyAttributes map[string]string
-	Attributes    map[string]string
+	KeyAttributes map[string]string `wire:"KeyAttributes.entry,key,value"`
+	Attributes    map[string]string `wire:"Attributes.entry,key,value"`
 }
 
 // EntityMetricData is the structure of that name in the model.
 type EntityMetricData struct {
 	Entity     *Entity
-	MetricData []*MetricDatum
+	MetricData []*MetricDatum `wire:"MetricData.member"`
 }
 
 // EvaluationCriteria is the structure of that name in the model.
@@ -201,7 +201,7 @@ type GetDashboardOutput struct {
 
 // GetMetricDataInput is the structure of that name in the model.
 type GetMetricDataInput struct {
-	MetricDataQueries []*MetricDataQuery
+	MetricDataQueries []*MetricDataQuery `wire:"MetricDataQueries.member"`
 	StartTime         *time.Time
 	EndTime           *time.Time
 	NextToken         *string
@@ -221,12 +221,12 @@ type GetMetricDataOutput struct {
 type GetMetricStatisticsInput struct {
 	Namespace          *string
 	MetricName         *string
-	Dimensions         []*Dimension
+	Dimensions         []*Dimension `wire:"Dimensions.member"`
 	StartTime          *time.Time
 	EndTime            *time.Time
 	Period             *int64
-	Statistics         []string
-	ExtendedStatistics []string
+	Statistics         []string `wire:"Statistics.member"`
+	ExtendedStatistics []string `wire:"ExtendedStatistics.member"`
 	Unit               *string
 }
 
@@ -257,7 +257,7 @@ type ListDashboardsOutput struct {
 type ListMetricsInput struct {
 	Namespace             *string
 	MetricName            *string
-	Dimensions            []*DimensionFilter
+	Dimensions            []*DimensionFilter `wire:"Dimensions.member"`
 	NextToken             *string
 	RecentlyActive        *string
 	IncludeLinkedAccounts *bool
@@ -317,7 +317,7 @@ type MessageData struct {
 type Metric struct {
 	Namespace  *string      `xml:"Namespace"`
 	MetricName *string      `xml:"MetricName"`
-	Dimensions []*Dimension `xml:"Dimensions>member"`
+	Dimensions []*Dimension `xml:"Dimensions>member" wire:"Dimensions.member"`
 }
 
 // MetricAlarm is the structure of that name in the model.
@@ -381,12 +381,12 @@ type MetricDataResult struct {
 // MetricDatum is the structure of that name in the model.
 type MetricDatum struct {
 	MetricName        *string
-	Dimensions        []*Dimension
+	Dimensions        []*Dimension `wire:"Dimensions.member"`
 	Timestamp         *time.Time
 	Value             *float64
 	StatisticValues   *StatisticSet
-	Values            []float64
-	Counts            []float64
+	Values            []float64 `wire:"Values.member"`
+	Counts            []float64 `wire:"Counts.member"`
 	Unit              *string
 	StorageResolution *int64
 }
@@ -402,13 +402,13 @@ type MetricStat struct {
 // PutCompositeAlarmInput is the structure of that name in the model.
 type PutCompositeAlarmInput struct {
 	ActionsEnabled                   *bool
-	AlarmActions                     []string
+	AlarmActions                     []string `wire:"AlarmActions.member"`
 	AlarmDescription                 *string
 	AlarmName                        *string
 	AlarmRule                        *string
-	InsufficientDataActions          []string
-	OKActions                        []string
-	Tags                             []*Tag
+	InsufficientDataActions          []string `wire:"InsufficientDataActions.member"`
+	OKActions                        []string `wire:"OKActions.member"`
+	Tags                             []*Tag   `wire:"Tags.member"`
 	ActionsSuppressor                *string
 	ActionsSuppressorWaitPeriod      *int64
 	ActionsSuppressorExtensionPeriod *int64
@@ -418,7 +418,7 @@ type PutCompositeAlarmInput struct {
 type PutDashboardInput struct {
 	DashboardName *string
 	DashboardBody *string
-	Tags          []*Tag
+	Tags          []*Tag `wire:"Tags.member"`
 }
 
 // PutDashboardOutput is the structure of that name in the model.
@@ -431,14 +431,14 @@ type PutMetricAlarmInput struct {
 	AlarmName                        *string
 	AlarmDescription                 *string
 	ActionsEnabled                   *bool
-	OKActions                        []string
-	AlarmActions                     []string
-	InsufficientDataActions          []string
+	OKActions                        []string `wire:"OKActions.member"`
+	AlarmActions                     []string `wire:"AlarmActions.member"`
+	InsufficientDataActions          []string `wire:"InsufficientDataActions.member"`
 	MetricName                       *string
 	Namespace                        *string
 	Statistic                        *string
 	ExtendedStatistic                *string
-	Dimensions                       []*Dimension
+	Dimensions                       []*Dimension `wire:"Dimensions.member"`
 	Period                           *int64
 	Unit                             *string
 	EvaluationPeriods                *int64
@@ -447,16 +447,16 @@ type PutMetricAlarmInput struct {
 	ComparisonOperator               *string
 	TreatMissingData                 *string
 	EvaluateLowSampleCountPercentile *string
-	Metrics                          []*MetricDataQuery
-	Tags                             []*Tag
+	Metrics                          []*MetricDataQuery `wire:"Metrics.member"`
+	Tags                             []*Tag             `wire:"Tags.member"`
 	ThresholdMetricId                *string
 }
 
 // PutMetricDataInput is the structure of that name in the model.
 type PutMetricDataInput struct {
 	Namespace              *string
-	MetricData             []*MetricDatum
-	EntityMetricData       []*EntityMetricData
+	MetricData             []*MetricDatum      `wire:"MetricData.member"`
+	EntityMetricData       []*EntityMetricData `wire:"EntityMetricData.member"`
 	StrictEntityValidation *bool
 }
 
@@ -507,7 +507,7 @@ type Tag struct {
 // TagResourceInput is the structure of that name in the model.
 type TagResourceInput struct {
 	ResourceARN *string
-	Tags        []*Tag
+	Tags        []*Tag `wire:"Tags.member"`
 }
 
 // TagResourceOutput is the structure of that name in the model.
@@ -517,7 +517,7 @@ type TagResourceOutput struct {
 // UntagResourceInput is the structure of that name in the model.
 type UntagResourceInput struct {
 	ResourceARN *string
-	TagKeys     []string
+	TagKeys     []string `wire:"TagKeys.member"`
 }
 
 // UntagResourceOutput is the structure of that name in the model.

@@ -13,6 +13,15 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*ListRecommendationsRequest) Operation() (*protocol.Service, string, *ListRecommendationsResponse) {
+	return Service, "ListRecommendations", new(ListRecommendationsResponse)
+}
+func (*ListRecommendationSummariesRequest) Operation() (*protocol.Service, string, *ListRecommendationSummariesResponse) {
+	return Service, "ListRecommendationSummaries", new(ListRecommendationSummariesResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"GetPreferences",

@@ -13,6 +13,21 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*ListExercisesRequest) Operation() (*protocol.Service, string, *ListExercisesResponse) {
+	return Service, "ListExercises", new(ListExercisesResponse)
+}
+func (*GetExerciseRequest) Operation() (*protocol.Service, string, *GetExerciseResponse) {
+	return Service, "GetExercise", new(GetExerciseResponse)
+}
+func (*CheckStepRequest) Operation() (*protocol.Service, string, *CheckStepResponse) {
+	return Service, "CheckStep", new(CheckStepResponse)
+}
+func (*GetHostViewRequest) Operation() (*protocol.Service, string, *GetHostViewResponse) {
+	return Service, "GetHostView", new(GetHostViewResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CheckStep",

@@ -23,6 +23,33 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateLifecyclePolicyRequest) Operation() (*protocol.Service, string, *CreateLifecyclePolicyResponse) {
+	return Service, "CreateLifecyclePolicy", new(CreateLifecyclePolicyResponse)
+}
+func (*GetLifecyclePolicyRequest) Operation() (*protocol.Service, string, *GetLifecyclePolicyResponse) {
+	return Service, "GetLifecyclePolicy", new(GetLifecyclePolicyResponse)
+}
+func (*GetLifecyclePoliciesRequest) Operation() (*protocol.Service, string, *GetLifecyclePoliciesResponse) {
+	return Service, "GetLifecyclePolicies", new(GetLifecyclePoliciesResponse)
+}
+func (*UpdateLifecyclePolicyRequest) Operation() (*protocol.Service, string, *UpdateLifecyclePolicyResponse) {
+	return Service, "UpdateLifecyclePolicy", new(UpdateLifecyclePolicyResponse)
+}
+func (*DeleteLifecyclePolicyRequest) Operation() (*protocol.Service, string, *DeleteLifecyclePolicyResponse) {
+	return Service, "DeleteLifecyclePolicy", new(DeleteLifecyclePolicyResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateLifecyclePolicy",

@@ -88,7 +88,7 @@ type CrossRegionCopyTarget struct {
 
 // DeleteLifecyclePolicyRequest is the structure of that name in the model.
 type DeleteLifecyclePolicyRequest struct {
-	PolicyId *string
+	PolicyId *string `wire:"policyId,uri"`
 }
 
 // DeleteLifecyclePolicyResponse is the structure of that name in the model.
@@ -139,12 +139,12 @@ type FastRestoreRule struct {
 
 // GetLifecyclePoliciesRequest is the structure of that name in the model.
 type GetLifecyclePoliciesRequest struct {
-	PolicyIds         []string
-	State             *string
-	ResourceTypes     []string
-	TargetTags        []string
-	TagsToAdd         []string
-	DefaultPolicyType *string
+	PolicyIds         []string `wire:"policyIds,querystring"`
+	State             *string  `wire:"state,querystring"`
+	ResourceTypes     []string `wire:"resourceTypes,querystring"`
+	TargetTags        []string `wire:"targetTags,querystring"`
+	TagsToAdd         []string `wire:"tagsToAdd,querystring"`
+	DefaultPolicyType *string  `wire:"defaultPolicyType,querystring"`
 }
 
 // GetLifecyclePoliciesResponse is the structure of that name in the model.
@@ -154,7 +154,7 @@ type GetLifecyclePoliciesResponse struct {
 
 // GetLifecyclePolicyRequest is the structure of that name in the model.
 type GetLifecyclePolicyRequest struct {
-	PolicyId *string
+	PolicyId *string `wire:"policyId,uri"`
 }
 
 // GetLifecyclePolicyResponse is the structure of that name in the model.
@@ -189,7 +189,7 @@ type LifecyclePolicySummary struct {
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn,uri"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
@@ -278,7 +278,7 @@ type Tag struct {
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn,uri"`
 	Tags        map[string]string
 }
 
@@ -288,8 +288,8 @@ type TagResourceResponse struct {
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	ResourceArn *string
-	TagKeys     []string
+	ResourceArn *string  `wire:"resourceArn,uri"`
+	TagKeys     []string `wire:"tagKeys,querystring"`
 }
 
 // UntagResourceResponse is the structure of that name in the model.
@@ -298,7 +298,7 @@ type UntagResourceResponse struct {
 
 // UpdateLifecyclePolicyRequest is the structure of that name in the model.
 type UpdateLifecyclePolicyRequest struct {
-	PolicyId         *string
+	PolicyId         *string `wire:"policyId,uri"`
 	ExecutionRoleArn *string
 	State            *string
 	Description      *string

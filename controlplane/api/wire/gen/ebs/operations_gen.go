@@ -24,6 +24,27 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*StartSnapshotRequest) Operation() (*protocol.Service, string, *StartSnapshotResponse) {
+	return Service, "StartSnapshot", new(StartSnapshotResponse)
+}
+func (*PutSnapshotBlockRequest) Operation() (*protocol.Service, string, *PutSnapshotBlockResponse) {
+	return Service, "PutSnapshotBlock", new(PutSnapshotBlockResponse)
+}
+func (*CompleteSnapshotRequest) Operation() (*protocol.Service, string, *CompleteSnapshotResponse) {
+	return Service, "CompleteSnapshot", new(CompleteSnapshotResponse)
+}
+func (*ListSnapshotBlocksRequest) Operation() (*protocol.Service, string, *ListSnapshotBlocksResponse) {
+	return Service, "ListSnapshotBlocks", new(ListSnapshotBlocksResponse)
+}
+func (*ListChangedBlocksRequest) Operation() (*protocol.Service, string, *ListChangedBlocksResponse) {
+	return Service, "ListChangedBlocks", new(ListChangedBlocksResponse)
+}
+func (*GetSnapshotBlockRequest) Operation() (*protocol.Service, string, *GetSnapshotBlockResponse) {
+	return Service, "GetSnapshotBlock", new(GetSnapshotBlockResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CompleteSnapshot",

@@ -20,11 +20,11 @@ type ChangedBlock struct {
 
 // CompleteSnapshotRequest is the structure of that name in the model.
 type CompleteSnapshotRequest struct {
-	SnapshotId                *string
-	ChangedBlocksCount        *int64
-	Checksum                  *string
-	ChecksumAlgorithm         *string
-	ChecksumAggregationMethod *string
+	SnapshotId                *string `wire:"snapshotId,uri"`
+	ChangedBlocksCount        *int64  `wire:"x-amz-ChangedBlocksCount,header"`
+	Checksum                  *string `wire:"x-amz-Checksum,header"`
+	ChecksumAlgorithm         *string `wire:"x-amz-Checksum-Algorithm,header"`
+	ChecksumAggregationMethod *string `wire:"x-amz-Checksum-Aggregation-Method,header"`
 }
 
 // CompleteSnapshotResponse is the structure of that name in the model.
@@ -34,26 +34,26 @@ type CompleteSnapshotResponse struct {
 
 // GetSnapshotBlockRequest is the structure of that name in the model.
 type GetSnapshotBlockRequest struct {
-	SnapshotId *string
-	BlockIndex *int64
-	BlockToken *string
+	SnapshotId *string `wire:"snapshotId,uri"`
+	BlockIndex *int64  `wire:"blockIndex,uri"`
+	BlockToken *string `wire:"blockToken,querystring"`
 }
 
 // GetSnapshotBlockResponse is the structure of that name in the model.
 type GetSnapshotBlockResponse struct {
-	DataLength        *int64
+	DataLength        *int64 `wire:"x-amz-Data-Length,header"`
 	BlockData         []byte
-	Checksum          *string
-	ChecksumAlgorithm *string
+	Checksum          *string `wire:"x-amz-Checksum,header"`
+	ChecksumAlgorithm *string `wire:"x-amz-Checksum-Algorithm,header"`
 }
 
 // ListChangedBlocksRequest is the structure of that name in the model.
 type ListChangedBlocksRequest struct {
-	FirstSnapshotId    *string
-	SecondSnapshotId   *string
-	NextToken          *string
-	MaxResults         *int64
-	StartingBlockIndex *int64
+	FirstSnapshotId    *string `wire:"firstSnapshotId,querystring"`
+	SecondSnapshotId   *string `wire:"secondSnapshotId,uri"`
+	NextToken          *string `wire:"pageToken,querystring"`
+	MaxResults         *int64  `wire:"maxResults,querystring"`
+	StartingBlockIndex *int64  `wire:"startingBlockIndex,querystring"`
 }
 
 // ListChangedBlocksResponse is the structure of that name in the model.
@@ -67,10 +67,10 @@ type ListChangedBlocksResponse struct {
 
 // ListSnapshotBlocksRequest is the structure of that name in the model.
 type ListSnapshotBlocksRequest struct {
-	SnapshotId         *string
-	NextToken          *string
-	MaxResults         *int64
-	StartingBlockIndex *int64
+	SnapshotId         *string `wire:"snapshotId,uri"`
+	NextToken          *string `wire:"pageToken,querystring"`
+	MaxResults         *int64  `wire:"maxResults,querystring"`
+	StartingBlockIndex *int64  `wire:"startingBlockIndex,querystring"`
 }
 
 // ListSnapshotBlocksResponse is the structure of that name in the model.
@@ -84,19 +84,19 @@ type ListSnapshotBlocksResponse struct {
 
 // PutSnapshotBlockRequest is the structure of that name in the model.
 type PutSnapshotBlockRequest struct {
-	SnapshotId        *string
-	BlockIndex        *int64
+	SnapshotId        *string `wire:"snapshotId,uri"`
+	BlockIndex        *int64  `wire:"blockIndex,uri"`
 	BlockData         []byte
-	DataLength        *int64
-	Progress          *int64
-	Checksum          *string
-	ChecksumAlgorithm *string
+	DataLength        *int64  `wire:"x-amz-Data-Length,header"`
+	Progress          *int64  `wire:"x-amz-Progress,header"`
+	Checksum          *string `wire:"x-amz-Checksum,header"`
+	ChecksumAlgorithm *string `wire:"x-amz-Checksum-Algorithm,header"`
 }
 
 // PutSnapshotBlockResponse is the structure of that name in the model.
 type PutSnapshotBlockResponse struct {
-	Checksum          *string
-	ChecksumAlgorithm *string
+	Checksum          *string `wire:"x-amz-Checksum,header"`
+	ChecksumAlgorithm *string `wire:"x-amz-Checksum-Algorithm,header"`
 }
 
 // StartSnapshotRequest is the structure of that name in the model.

@@ -21,7 +21,7 @@ type Action struct {
 // AddListenerCertificatesInput is the structure of that name in the model.
 type AddListenerCertificatesInput struct {
 	ListenerArn  *string
-	Certificates []*Certificate
+	Certificates []*Certificate `wire:"Certificates.member"`
 }
 
 // AddListenerCertificatesOutput is the structure of that name in the model.
@@ -31,8 +31,8 @@ type AddListenerCertificatesOutput struct {
 
 // AddTagsInput is the structure of that name in the model.
 type AddTagsInput struct {
-	ResourceArns []string
-	Tags         []*Tag
+	ResourceArns []string `wire:"ResourceArns.member"`
+	Tags         []*Tag   `wire:"Tags.member"`
 }
 
 // AddTagsOutput is the structure of that name in the model.
@@ -113,10 +113,10 @@ type CreateListenerInput struct {
 	Protocol             *string
 	Port                 *int64
 	SslPolicy            *string
-	Certificates         []*Certificate
-	DefaultActions       []*Action
-	AlpnPolicy           []string
-	Tags                 []*Tag
+	Certificates         []*Certificate `wire:"Certificates.member"`
+	DefaultActions       []*Action      `wire:"DefaultActions.member"`
+	AlpnPolicy           []string       `wire:"AlpnPolicy.member"`
+	Tags                 []*Tag         `wire:"Tags.member"`
 	MutualAuthentication *MutualAuthenticationAttributes
 }
 
@@ -128,11 +128,11 @@ type CreateListenerOutput struct {
 // CreateLoadBalancerInput is the structure of that name in the model.
 type CreateLoadBalancerInput struct {
 	Name           *string
-	Subnets        []string
-	SubnetMappings []*SubnetMapping
-	SecurityGroups []string
+	Subnets        []string         `wire:"Subnets.member"`
+	SubnetMappings []*SubnetMapping `wire:"SubnetMappings.member"`
+	SecurityGroups []string         `wire:"SecurityGroups.member"`
 	Scheme         *string
-	Tags           []*Tag
+	Tags           []*Tag `wire:"Tags.member"`
 	Type           *string
 	IpAddressType  *string
 }
@@ -145,11 +145,11 @@ type CreateLoadBalancerOutput struct {
 // CreateRuleInput is the structure of that name in the model.
 type CreateRuleInput struct {
 	ListenerArn *string
-	Conditions  []*RuleCondition
+	Conditions  []*RuleCondition `wire:"Conditions.member"`
 	Priority    *int64
-	Actions     []*Action
-	Tags        []*Tag
-	Transforms  []*RuleTransform
+	Actions     []*Action        `wire:"Actions.member"`
+	Tags        []*Tag           `wire:"Tags.member"`
+	Transforms  []*RuleTransform `wire:"Transforms.member"`
 }
 
 // CreateRuleOutput is the structure of that name in the model.
@@ -174,7 +174,7 @@ type CreateTargetGroupInput struct {
 	UnhealthyThresholdCount    *int64
 	Matcher                    *Matcher
 	TargetType                 *string
-	Tags                       []*Tag
+	Tags                       []*Tag `wire:"Tags.member"`
 	IpAddressType              *string
 }
 
@@ -189,7 +189,7 @@ type CreateTrustStoreInput struct {
 	CaCertificatesBundleS3Bucket        *string
 	CaCertificatesBundleS3Key           *string
 	CaCertificatesBundleS3ObjectVersion *string
-	Tags                                []*Tag
+	Tags                                []*Tag `wire:"Tags.member"`
 }
 
 // CreateTrustStoreOutput is the structure of that name in the model.
@@ -245,7 +245,7 @@ type DeleteTrustStoreOutput struct {
 // DeregisterTargetsInput is the structure of that name in the model.
 type DeregisterTargetsInput struct {
 	TargetGroupArn *string
-	Targets        []*TargetDescription
+	Targets        []*TargetDescription `wire:"Targets.member"`
 }
 
 // DeregisterTargetsOutput is the structure of that name in the model.
@@ -303,7 +303,7 @@ type DescribeListenerCertificatesOutput struct {
 // DescribeListenersInput is the structure of that name in the model.
 type DescribeListenersInput struct {
 	LoadBalancerArn *string
-	ListenerArns    []string
+	ListenerArns    []string `wire:"ListenerArns.member"`
 	Marker          *string
 	PageSize        *int64
 }
@@ -326,8 +326,8 @@ type DescribeLoadBalancerAttributesOutput struct {
 
 // DescribeLoadBalancersInput is the structure of that name in the model.
 type DescribeLoadBalancersInput struct {
-	LoadBalancerArns []string
-	Names            []string
+	LoadBalancerArns []string `wire:"LoadBalancerArns.member"`
+	Names            []string `wire:"Names.member"`
 	Marker           *string
 	PageSize         *int64
 }
@@ -341,7 +341,7 @@ type DescribeLoadBalancersOutput struct {
 // DescribeRulesInput is the structure of that name in the model.
 type DescribeRulesInput struct {
 	ListenerArn *string
-	RuleArns    []string
+	RuleArns    []string `wire:"RuleArns.member"`
 	Marker      *string
 	PageSize    *int64
 }
@@ -354,7 +354,7 @@ type DescribeRulesOutput struct {
 
 // DescribeSSLPoliciesInput is the structure of that name in the model.
 type DescribeSSLPoliciesInput struct {
-	Names            []string
+	Names            []string `wire:"Names.member"`
 	Marker           *string
 	PageSize         *int64
 	LoadBalancerType *string
@@ -368,7 +368,7 @@ type DescribeSSLPoliciesOutput struct {
 
 // DescribeTagsInput is the structure of that name in the model.
 type DescribeTagsInput struct {
-	ResourceArns []string
+	ResourceArns []string `wire:"ResourceArns.member"`
 }
 
 // DescribeTagsOutput is the structure of that name in the model.
@@ -389,8 +389,8 @@ type DescribeTargetGroupAttributesOutput struct {
 // DescribeTargetGroupsInput is the structure of that name in the model.
 type DescribeTargetGroupsInput struct {
 	LoadBalancerArn *string
-	TargetGroupArns []string
-	Names           []string
+	TargetGroupArns []string `wire:"TargetGroupArns.member"`
+	Names           []string `wire:"Names.member"`
 	Marker          *string
 	PageSize        *int64
 }
@@ -404,8 +404,8 @@ type DescribeTargetGroupsOutput struct {
 // DescribeTargetHealthInput is the structure of that name in the model.
 type DescribeTargetHealthInput struct {
 	TargetGroupArn *string
-	Targets        []*TargetDescription
-	Include        []string
+	Targets        []*TargetDescription `wire:"Targets.member"`
+	Include        []string             `wire:"Include.member"`
 }
 
 // DescribeTargetHealthOutput is the structure of that name in the model.
@@ -428,8 +428,8 @@ type DescribeTrustStoreAssociationsOutput struct {
 
 // DescribeTrustStoresInput is the structure of that name in the model.
 type DescribeTrustStoresInput struct {
-	TrustStoreArns []string
-	Names          []string
+	TrustStoreArns []string `wire:"TrustStoreArns.member"`
+	Names          []string `wire:"Names.member"`
 	Marker         *string
 	PageSize       *int64
 }
@@ -449,31 +449,31 @@ type FixedResponseActionConfig struct {
 
 // ForwardActionConfig is the structure of that name in the model.
 type ForwardActionConfig struct {
-	TargetGroups                []*TargetGroupTuple          `xml:"TargetGroups>member"`
+	TargetGroups                []*TargetGroupTuple          `xml:"TargetGroups>member" wire:"TargetGroups.member"`
 	TargetGroupStickinessConfig *TargetGroupStickinessConfig `xml:"TargetGroupStickinessConfig"`
 }
 
 // HostHeaderConditionConfig is the structure of that name in the model.
 type HostHeaderConditionConfig struct {
-	Values      []string `xml:"Values>member"`
-	RegexValues []string `xml:"RegexValues>member"`
+	Values      []string `xml:"Values>member" wire:"Values.member"`
+	RegexValues []string `xml:"RegexValues>member" wire:"RegexValues.member"`
 }
 
 // HostHeaderRewriteConfig is the structure of that name in the model.
 type HostHeaderRewriteConfig struct {
-	Rewrites []*RewriteConfig `xml:"Rewrites>member"`
+	Rewrites []*RewriteConfig `xml:"Rewrites>member" wire:"Rewrites.member"`
 }
 
 // HttpHeaderConditionConfig is the structure of that name in the model.
 type HttpHeaderConditionConfig struct {
 	HttpHeaderName *string  `xml:"HttpHeaderName"`
-	Values         []string `xml:"Values>member"`
-	RegexValues    []string `xml:"RegexValues>member"`
+	Values         []string `xml:"Values>member" wire:"Values.member"`
+	RegexValues    []string `xml:"RegexValues>member" wire:"RegexValues.member"`
 }
 
 // HttpRequestMethodConditionConfig is the structure of that name in the model.
 type HttpRequestMethodConditionConfig struct {
-	Values []string `xml:"Values>member"`
+	Values []string `xml:"Values>member" wire:"Values.member"`
 }
 
 // IpamPools is the structure of that name in the model.
@@ -574,7 +574,7 @@ type MinimumLoadBalancerCapacity struct {
 // ModifyListenerAttributesRequest is the structure of that name in the model.
 type ModifyListenerAttributesRequest struct {
 	ListenerArn *string
-	Attributes  []*ListenerAttribute
+	Attributes  []*ListenerAttribute `wire:"Attributes.member"`
 }
 
 // ModifyListenerAttributesResult is the structure of that name in the model.
@@ -588,9 +588,9 @@ type ModifyListenerInput struct {
 	Port                 *int64
 	Protocol             *string
 	SslPolicy            *string
-	Certificates         []*Certificate
-	DefaultActions       []*Action
-	AlpnPolicy           []string
+	Certificates         []*Certificate `wire:"Certificates.member"`
+	DefaultActions       []*Action      `wire:"DefaultActions.member"`
+	AlpnPolicy           []string       `wire:"AlpnPolicy.member"`
 	MutualAuthentication *MutualAuthenticationAttributes
 }
 
@@ -602,7 +602,7 @@ type ModifyListenerOutput struct {
 // ModifyLoadBalancerAttributesInput is the structure of that name in the model.
 type ModifyLoadBalancerAttributesInput struct {
 	LoadBalancerArn *string
-	Attributes      []*LoadBalancerAttribute
+	Attributes      []*LoadBalancerAttribute `wire:"Attributes.member"`
 }
 
 // ModifyLoadBalancerAttributesOutput is the structure of that name in the model.
@@ -613,9 +613,9 @@ type ModifyLoadBalancerAttributesOutput struct {
 // ModifyRuleInput is the structure of that name in the model.
 type ModifyRuleInput struct {
 	RuleArn         *string
-	Conditions      []*RuleCondition
-	Actions         []*Action
-	Transforms      []*RuleTransform
+	Conditions      []*RuleCondition `wire:"Conditions.member"`
+	Actions         []*Action        `wire:"Actions.member"`
+	Transforms      []*RuleTransform `wire:"Transforms.member"`
 	ResetTransforms *bool
 }
 
@@ -627,7 +627,7 @@ type ModifyRuleOutput struct {
 // ModifyTargetGroupAttributesInput is the structure of that name in the model.
 type ModifyTargetGroupAttributesInput struct {
 	TargetGroupArn *string
-	Attributes     []*TargetGroupAttribute
+	Attributes     []*TargetGroupAttribute `wire:"Attributes.member"`
 }
 
 // ModifyTargetGroupAttributesOutput is the structure of that name in the model.
@@ -678,13 +678,13 @@ type MutualAuthenticationAttributes struct {
 
 // PathPatternConditionConfig is the structure of that name in the model.
 type PathPatternConditionConfig struct {
-	Values      []string `xml:"Values>member"`
-	RegexValues []string `xml:"RegexValues>member"`
+	Values      []string `xml:"Values>member" wire:"Values.member"`
+	RegexValues []string `xml:"RegexValues>member" wire:"RegexValues.member"`
 }
 
 // QueryStringConditionConfig is the structure of that name in the model.
 type QueryStringConditionConfig struct {
-	Values []*QueryStringKeyValuePair `xml:"Values>member"`
+	Values []*QueryStringKeyValuePair `xml:"Values>member" wire:"Values.member"`
 }
 
 // QueryStringKeyValuePair is the structure of that name in the model.
@@ -706,7 +706,7 @@ type RedirectActionConfig struct {
 // RegisterTargetsInput is the structure of that name in the model.
 type RegisterTargetsInput struct {
 	TargetGroupArn *string
-	Targets        []*TargetDescription
+	Targets        []*TargetDescription `wire:"Targets.member"`
 }
 
 // RegisterTargetsOutput is the structure of that name in the model.
@@ -716,7 +716,7 @@ type RegisterTargetsOutput struct {
 // RemoveListenerCertificatesInput is the structure of that name in the model.
 type RemoveListenerCertificatesInput struct {
 	ListenerArn  *string
-	Certificates []*Certificate
+	Certificates []*Certificate `wire:"Certificates.member"`
 }
 
 // RemoveListenerCertificatesOutput is the structure of that name in the model.
@@ -725,8 +725,8 @@ type RemoveListenerCertificatesOutput struct {
 
 // RemoveTagsInput is the structure of that name in the model.
 type RemoveTagsInput struct {
-	ResourceArns []string
-	TagKeys      []string
+	ResourceArns []string `wire:"ResourceArns.member"`
+	TagKeys      []string `wire:"TagKeys.member"`
 }
 
 // RemoveTagsOutput is the structure of that name in the model.
@@ -752,14 +752,14 @@ type Rule struct {
 // RuleCondition is the structure of that name in the model.
 type RuleCondition struct {
 	Field                   *string                           `xml:"Field"`
-	Values                  []string                          `xml:"Values>member"`
+	Values                  []string                          `xml:"Values>member" wire:"Values.member"`
 	HostHeaderConfig        *HostHeaderConditionConfig        `xml:"HostHeaderConfig"`
 	PathPatternConfig       *PathPatternConditionConfig       `xml:"PathPatternConfig"`
 	HttpHeaderConfig        *HttpHeaderConditionConfig        `xml:"HttpHeaderConfig"`
 	QueryStringConfig       *QueryStringConditionConfig       `xml:"QueryStringConfig"`
 	HttpRequestMethodConfig *HttpRequestMethodConditionConfig `xml:"HttpRequestMethodConfig"`
 	SourceIpConfig          *SourceIpConditionConfig          `xml:"SourceIpConfig"`
-	RegexValues             []string                          `xml:"RegexValues>member"`
+	RegexValues             []string                          `xml:"RegexValues>member" wire:"RegexValues.member"`
 }
 
 // RulePriorityPair is the structure of that name in the model.
@@ -788,7 +788,7 @@ type SetIpAddressTypeOutput struct {
 
 // SetRulePrioritiesInput is the structure of that name in the model.
 type SetRulePrioritiesInput struct {
-	RulePriorities []*RulePriorityPair
+	RulePriorities []*RulePriorityPair `wire:"RulePriorities.member"`
 }
 
 // SetRulePrioritiesOutput is the structure of that name in the model.
@@ -799,7 +799,7 @@ type SetRulePrioritiesOutput struct {
 // SetSecurityGroupsInput is the structure of that name in the model.
 type SetSecurityGroupsInput struct {
 	LoadBalancerArn                                      *string
-	SecurityGroups                                       []string
+	SecurityGroups                                       []string `wire:"SecurityGroups.member"`
 	EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic *string
 }
 
@@ -812,8 +812,8 @@ type SetSecurityGroupsOutput struct {
 // SetSubnetsInput is the structure of that name in the model.
 type SetSubnetsInput struct {
 	LoadBalancerArn *string
-	Subnets         []string
-	SubnetMappings  []*SubnetMapping
+	Subnets         []string         `wire:"Subnets.member"`
+	SubnetMappings  []*SubnetMapping `wire:"SubnetMappings.member"`
 	IpAddressType   *string
 }
 
@@ -826,7 +826,7 @@ type SetSubnetsOutput struct {
 
 // SourceIpConditionConfig is the structure of that name in the model.
 type SourceIpConditionConfig struct {
-	Values        []string `xml:"Values>member"`
+	Values        []string `xml:"Values>member" wire:"Values.member"`
 	IpAddressType *string  `xml:"IpAddressType"`
 }
 
@@ -939,7 +939,7 @@ type TrustStoreAssociation struct {
 
 // UrlRewriteConfig is the structure of that name in the model.
 type UrlRewriteConfig struct {
-	Rewrites []*RewriteConfig `xml:"Rewrites>member"`
+	Rewrites []*RewriteConfig `xml:"Rewrites>member" wire:"Rewrites.member"`
 }
 
 // ZonalCapacityReservationState is the structure of that name in the model.

@@ -15,6 +15,54 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*PutRuleRequest) Operation() (*protocol.Service, string, *PutRuleResponse) {
+	return Service, "PutRule", new(PutRuleResponse)
+}
+func (*DescribeRuleRequest) Operation() (*protocol.Service, string, *DescribeRuleResponse) {
+	return Service, "DescribeRule", new(DescribeRuleResponse)
+}
+func (*ListRulesRequest) Operation() (*protocol.Service, string, *ListRulesResponse) {
+	return Service, "ListRules", new(ListRulesResponse)
+}
+func (*EnableRuleRequest) Operation() (*protocol.Service, string, *EnableRuleResult) {
+	return Service, "EnableRule", new(EnableRuleResult)
+}
+func (*DisableRuleRequest) Operation() (*protocol.Service, string, *DisableRuleResult) {
+	return Service, "DisableRule", new(DisableRuleResult)
+}
+func (*DeleteRuleRequest) Operation() (*protocol.Service, string, *DeleteRuleResult) {
+	return Service, "DeleteRule", new(DeleteRuleResult)
+}
+func (*PutTargetsRequest) Operation() (*protocol.Service, string, *PutTargetsResponse) {
+	return Service, "PutTargets", new(PutTargetsResponse)
+}
+func (*RemoveTargetsRequest) Operation() (*protocol.Service, string, *RemoveTargetsResponse) {
+	return Service, "RemoveTargets", new(RemoveTargetsResponse)
+}
+func (*ListTargetsByRuleRequest) Operation() (*protocol.Service, string, *ListTargetsByRuleResponse) {
+	return Service, "ListTargetsByRule", new(ListTargetsByRuleResponse)
+}
+func (*ListRuleNamesByTargetRequest) Operation() (*protocol.Service, string, *ListRuleNamesByTargetResponse) {
+	return Service, "ListRuleNamesByTarget", new(ListRuleNamesByTargetResponse)
+}
+func (*PutEventsRequest) Operation() (*protocol.Service, string, *PutEventsResponse) {
+	return Service, "PutEvents", new(PutEventsResponse)
+}
+func (*TestEventPatternRequest) Operation() (*protocol.Service, string, *TestEventPatternResponse) {
+	return Service, "TestEventPattern", new(TestEventPatternResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"ActivateEventSource",

@@ -37,9 +37,9 @@ type BatchRetryStrategy struct {
 
 // CapacityProviderStrategyItem is the structure of that name in the model.
 type CapacityProviderStrategyItem struct {
-	CapacityProvider *string
-	Weight           *int64
-	Base             *int64
+	CapacityProvider *string `wire:"capacityProvider"`
+	Weight           *int64  `wire:"weight"`
+	Base             *int64  `wire:"base"`
 }
 
 // DeadLetterConfig is the structure of that name in the model.
@@ -176,19 +176,19 @@ type ListTargetsByRuleResponse struct {
 
 // NetworkConfiguration is the structure of that name in the model.
 type NetworkConfiguration struct {
-	AwsvpcConfiguration *AwsVpcConfiguration
+	AwsvpcConfiguration *AwsVpcConfiguration `wire:"awsvpcConfiguration"`
 }
 
 // PlacementConstraint is the structure of that name in the model.
 type PlacementConstraint struct {
-	Type       *string
-	Expression *string
+	Type       *string `wire:"type"`
+	Expression *string `wire:"expression"`
 }
 
 // PlacementStrategy is the structure of that name in the model.
 type PlacementStrategy struct {
-	Type  *string
-	Field *string
+	Type  *string `wire:"type"`
+	Field *string `wire:"field"`
 }
 
 // PutEventsRequest is the structure of that name in the model.

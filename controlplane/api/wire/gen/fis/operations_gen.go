@@ -41,6 +41,60 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateExperimentTemplateRequest) Operation() (*protocol.Service, string, *CreateExperimentTemplateResponse) {
+	return Service, "CreateExperimentTemplate", new(CreateExperimentTemplateResponse)
+}
+func (*GetExperimentTemplateRequest) Operation() (*protocol.Service, string, *GetExperimentTemplateResponse) {
+	return Service, "GetExperimentTemplate", new(GetExperimentTemplateResponse)
+}
+func (*ListExperimentTemplatesRequest) Operation() (*protocol.Service, string, *ListExperimentTemplatesResponse) {
+	return Service, "ListExperimentTemplates", new(ListExperimentTemplatesResponse)
+}
+func (*UpdateExperimentTemplateRequest) Operation() (*protocol.Service, string, *UpdateExperimentTemplateResponse) {
+	return Service, "UpdateExperimentTemplate", new(UpdateExperimentTemplateResponse)
+}
+func (*DeleteExperimentTemplateRequest) Operation() (*protocol.Service, string, *DeleteExperimentTemplateResponse) {
+	return Service, "DeleteExperimentTemplate", new(DeleteExperimentTemplateResponse)
+}
+func (*StartExperimentRequest) Operation() (*protocol.Service, string, *StartExperimentResponse) {
+	return Service, "StartExperiment", new(StartExperimentResponse)
+}
+func (*GetExperimentRequest) Operation() (*protocol.Service, string, *GetExperimentResponse) {
+	return Service, "GetExperiment", new(GetExperimentResponse)
+}
+func (*ListExperimentsRequest) Operation() (*protocol.Service, string, *ListExperimentsResponse) {
+	return Service, "ListExperiments", new(ListExperimentsResponse)
+}
+func (*StopExperimentRequest) Operation() (*protocol.Service, string, *StopExperimentResponse) {
+	return Service, "StopExperiment", new(StopExperimentResponse)
+}
+func (*ListExperimentResolvedTargetsRequest) Operation() (*protocol.Service, string, *ListExperimentResolvedTargetsResponse) {
+	return Service, "ListExperimentResolvedTargets", new(ListExperimentResolvedTargetsResponse)
+}
+func (*ListActionsRequest) Operation() (*protocol.Service, string, *ListActionsResponse) {
+	return Service, "ListActions", new(ListActionsResponse)
+}
+func (*GetActionRequest) Operation() (*protocol.Service, string, *GetActionResponse) {
+	return Service, "GetAction", new(GetActionResponse)
+}
+func (*ListTargetResourceTypesRequest) Operation() (*protocol.Service, string, *ListTargetResourceTypesResponse) {
+	return Service, "ListTargetResourceTypes", new(ListTargetResourceTypesResponse)
+}
+func (*GetTargetResourceTypeRequest) Operation() (*protocol.Service, string, *GetTargetResourceTypeResponse) {
+	return Service, "GetTargetResourceType", new(GetTargetResourceTypeResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateExperimentTemplate",

@@ -7,537 +7,537 @@ import "time"
 
 // Action is the structure of that name in the model.
 type Action struct {
-	Id          *string
-	Arn         *string
-	Description *string
-	Parameters  map[string]*ActionParameter
-	Targets     map[string]*ActionTarget
-	Tags        map[string]string
+	Id          *string                     `wire:"id"`
+	Arn         *string                     `wire:"arn"`
+	Description *string                     `wire:"description"`
+	Parameters  map[string]*ActionParameter `wire:"parameters"`
+	Targets     map[string]*ActionTarget    `wire:"targets"`
+	Tags        map[string]string           `wire:"tags"`
 }
 
 // ActionParameter is the structure of that name in the model.
 type ActionParameter struct {
-	Description *string
-	Required    *bool
+	Description *string `wire:"description"`
+	Required    *bool   `wire:"required"`
 }
 
 // ActionSummary is the structure of that name in the model.
 type ActionSummary struct {
-	Id          *string
-	Arn         *string
-	Description *string
-	Targets     map[string]*ActionTarget
-	Tags        map[string]string
+	Id          *string                  `wire:"id"`
+	Arn         *string                  `wire:"arn"`
+	Description *string                  `wire:"description"`
+	Targets     map[string]*ActionTarget `wire:"targets"`
+	Tags        map[string]string        `wire:"tags"`
 }
 
 // ActionTarget is the structure of that name in the model.
 type ActionTarget struct {
-	ResourceType *string
+	ResourceType *string `wire:"resourceType"`
 }
 
 // CreateExperimentTemplateActionInput is the structure of that name in the model.
 type CreateExperimentTemplateActionInput struct {
-	ActionId    *string
-	Description *string
-	Parameters  map[string]string
-	Targets     map[string]string
-	StartAfter  []string
+	ActionId    *string           `wire:"actionId"`
+	Description *string           `wire:"description"`
+	Parameters  map[string]string `wire:"parameters"`
+	Targets     map[string]string `wire:"targets"`
+	StartAfter  []string          `wire:"startAfter"`
 }
 
 // CreateExperimentTemplateExperimentOptionsInput is the structure of that name in the model.
 type CreateExperimentTemplateExperimentOptionsInput struct {
-	EmptyTargetResolutionMode *string
+	EmptyTargetResolutionMode *string `wire:"emptyTargetResolutionMode"`
 }
 
 // CreateExperimentTemplateLogConfigurationInput is the structure of that name in the model.
 type CreateExperimentTemplateLogConfigurationInput struct {
-	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfigurationInput
-	LogSchemaVersion            *int64
+	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfigurationInput `wire:"cloudWatchLogsConfiguration"`
+	LogSchemaVersion            *int64                                                 `wire:"logSchemaVersion"`
 }
 
 // CreateExperimentTemplateRequest is the structure of that name in the model.
 type CreateExperimentTemplateRequest struct {
-	ClientToken       *string
-	Description       *string
-	StopConditions    []*CreateExperimentTemplateStopConditionInput
-	Targets           map[string]*CreateExperimentTemplateTargetInput
-	Actions           map[string]*CreateExperimentTemplateActionInput
-	RoleArn           *string
-	Tags              map[string]string
-	LogConfiguration  *CreateExperimentTemplateLogConfigurationInput
-	ExperimentOptions *CreateExperimentTemplateExperimentOptionsInput
+	ClientToken       *string                                         `wire:"clientToken"`
+	Description       *string                                         `wire:"description"`
+	StopConditions    []*CreateExperimentTemplateStopConditionInput   `wire:"stopConditions"`
+	Targets           map[string]*CreateExperimentTemplateTargetInput `wire:"targets"`
+	Actions           map[string]*CreateExperimentTemplateActionInput `wire:"actions"`
+	RoleArn           *string                                         `wire:"roleArn"`
+	Tags              map[string]string                               `wire:"tags"`
+	LogConfiguration  *CreateExperimentTemplateLogConfigurationInput  `wire:"logConfiguration"`
+	ExperimentOptions *CreateExperimentTemplateExperimentOptionsInput `wire:"experimentOptions"`
 }
 
 // CreateExperimentTemplateResponse is the structure of that name in the model.
 type CreateExperimentTemplateResponse struct {
-	ExperimentTemplate *ExperimentTemplate
+	ExperimentTemplate *ExperimentTemplate `wire:"experimentTemplate"`
 }
 
 // CreateExperimentTemplateStopConditionInput is the structure of that name in the model.
 type CreateExperimentTemplateStopConditionInput struct {
-	Source *string
-	Value  *string
+	Source *string `wire:"source"`
+	Value  *string `wire:"value"`
 }
 
 // CreateExperimentTemplateTargetInput is the structure of that name in the model.
 type CreateExperimentTemplateTargetInput struct {
-	ResourceType  *string
-	ResourceArns  []string
-	ResourceTags  map[string]string
-	Filters       []*ExperimentTemplateTargetInputFilter
-	SelectionMode *string
-	Parameters    map[string]string
+	ResourceType  *string                                `wire:"resourceType"`
+	ResourceArns  []string                               `wire:"resourceArns"`
+	ResourceTags  map[string]string                      `wire:"resourceTags"`
+	Filters       []*ExperimentTemplateTargetInputFilter `wire:"filters"`
+	SelectionMode *string                                `wire:"selectionMode"`
+	Parameters    map[string]string                      `wire:"parameters"`
 }
 
 // DeleteExperimentTemplateRequest is the structure of that name in the model.
 type DeleteExperimentTemplateRequest struct {
-	Id *string
+	Id *string `wire:"id,uri"`
 }
 
 // DeleteExperimentTemplateResponse is the structure of that name in the model.
 type DeleteExperimentTemplateResponse struct {
-	ExperimentTemplate *ExperimentTemplate
+	ExperimentTemplate *ExperimentTemplate `wire:"experimentTemplate"`
 }
 
 // Experiment is the structure of that name in the model.
 type Experiment struct {
-	Id                               *string
-	Arn                              *string
-	ExperimentTemplateId             *string
-	RoleArn                          *string
-	State                            *ExperimentState
-	Targets                          map[string]*ExperimentTarget
-	Actions                          map[string]*ExperimentAction
-	StopConditions                   []*ExperimentStopCondition
-	CreationTime                     *time.Time
-	StartTime                        *time.Time
-	EndTime                          *time.Time
-	Tags                             map[string]string
-	LogConfiguration                 *ExperimentLogConfiguration
-	ExperimentOptions                *ExperimentOptions
-	TargetAccountConfigurationsCount *int64
-	ExperimentReportConfiguration    *ExperimentReportConfiguration
-	ExperimentReport                 *ExperimentReport
+	Id                               *string                        `wire:"id"`
+	Arn                              *string                        `wire:"arn"`
+	ExperimentTemplateId             *string                        `wire:"experimentTemplateId"`
+	RoleArn                          *string                        `wire:"roleArn"`
+	State                            *ExperimentState               `wire:"state"`
+	Targets                          map[string]*ExperimentTarget   `wire:"targets"`
+	Actions                          map[string]*ExperimentAction   `wire:"actions"`
+	StopConditions                   []*ExperimentStopCondition     `wire:"stopConditions"`
+	CreationTime                     *time.Time                     `wire:"creationTime"`
+	StartTime                        *time.Time                     `wire:"startTime"`
+	EndTime                          *time.Time                     `wire:"endTime"`
+	Tags                             map[string]string              `wire:"tags"`
+	LogConfiguration                 *ExperimentLogConfiguration    `wire:"logConfiguration"`
+	ExperimentOptions                *ExperimentOptions             `wire:"experimentOptions"`
+	TargetAccountConfigurationsCount *int64                         `wire:"targetAccountConfigurationsCount"`
+	ExperimentReportConfiguration    *ExperimentReportConfiguration `wire:"experimentReportConfiguration"`
+	ExperimentReport                 *ExperimentReport              `wire:"experimentReport"`
 }
 
 // ExperimentAction is the structure of that name in the model.
 type ExperimentAction struct {
-	ActionId    *string
-	Description *string
-	Parameters  map[string]string
-	Targets     map[string]string
-	StartAfter  []string
-	State       *ExperimentActionState
-	StartTime   *time.Time
-	EndTime     *time.Time
+	ActionId    *string                `wire:"actionId"`
+	Description *string                `wire:"description"`
+	Parameters  map[string]string      `wire:"parameters"`
+	Targets     map[string]string      `wire:"targets"`
+	StartAfter  []string               `wire:"startAfter"`
+	State       *ExperimentActionState `wire:"state"`
+	StartTime   *time.Time             `wire:"startTime"`
+	EndTime     *time.Time             `wire:"endTime"`
 }
 
 // ExperimentActionState is the structure of that name in the model.
 type ExperimentActionState struct {
-	Status *string
-	Reason *string
+	Status *string `wire:"status"`
+	Reason *string `wire:"reason"`
 }
 
 // ExperimentCloudWatchLogsLogConfiguration is the structure of that name in the model.
 type ExperimentCloudWatchLogsLogConfiguration struct {
-	LogGroupArn *string
+	LogGroupArn *string `wire:"logGroupArn"`
 }
 
 // ExperimentError is the structure of that name in the model.
 type ExperimentError struct {
-	AccountId *string
-	Code      *string
-	Location  *string
+	AccountId *string `wire:"accountId"`
+	Code      *string `wire:"code"`
+	Location  *string `wire:"location"`
 }
 
 // ExperimentLogConfiguration is the structure of that name in the model.
 type ExperimentLogConfiguration struct {
-	CloudWatchLogsConfiguration *ExperimentCloudWatchLogsLogConfiguration
-	S3Configuration             *ExperimentS3LogConfiguration
-	LogSchemaVersion            *int64
+	CloudWatchLogsConfiguration *ExperimentCloudWatchLogsLogConfiguration `wire:"cloudWatchLogsConfiguration"`
+	S3Configuration             *ExperimentS3LogConfiguration             `wire:"s3Configuration"`
+	LogSchemaVersion            *int64                                    `wire:"logSchemaVersion"`
 }
 
 // ExperimentOptions is the structure of that name in the model.
 type ExperimentOptions struct {
-	AccountTargeting          *string
-	EmptyTargetResolutionMode *string
-	ActionsMode               *string
+	AccountTargeting          *string `wire:"accountTargeting"`
+	EmptyTargetResolutionMode *string `wire:"emptyTargetResolutionMode"`
+	ActionsMode               *string `wire:"actionsMode"`
 }
 
 // ExperimentReport is the structure of that name in the model.
 type ExperimentReport struct {
-	State     *ExperimentReportState
-	S3Reports []*ExperimentReportS3Report
+	State     *ExperimentReportState      `wire:"state"`
+	S3Reports []*ExperimentReportS3Report `wire:"s3Reports"`
 }
 
 // ExperimentReportConfiguration is the structure of that name in the model.
 type ExperimentReportConfiguration struct {
-	Outputs                *ExperimentReportConfigurationOutputs
-	DataSources            *ExperimentReportConfigurationDataSources
-	PreExperimentDuration  *string
-	PostExperimentDuration *string
+	Outputs                *ExperimentReportConfigurationOutputs     `wire:"outputs"`
+	DataSources            *ExperimentReportConfigurationDataSources `wire:"dataSources"`
+	PreExperimentDuration  *string                                   `wire:"preExperimentDuration"`
+	PostExperimentDuration *string                                   `wire:"postExperimentDuration"`
 }
 
 // ExperimentReportConfigurationCloudWatchDashboard is the structure of that name in the model.
 type ExperimentReportConfigurationCloudWatchDashboard struct {
-	DashboardIdentifier *string
+	DashboardIdentifier *string `wire:"dashboardIdentifier"`
 }
 
 // ExperimentReportConfigurationDataSources is the structure of that name in the model.
 type ExperimentReportConfigurationDataSources struct {
-	CloudWatchDashboards []*ExperimentReportConfigurationCloudWatchDashboard
+	CloudWatchDashboards []*ExperimentReportConfigurationCloudWatchDashboard `wire:"cloudWatchDashboards"`
 }
 
 // ExperimentReportConfigurationOutputs is the structure of that name in the model.
 type ExperimentReportConfigurationOutputs struct {
-	S3Configuration *ExperimentReportConfigurationOutputsS3Configuration
+	S3Configuration *ExperimentReportConfigurationOutputsS3Configuration `wire:"s3Configuration"`
 }
 
 // ExperimentReportConfigurationOutputsS3Configuration is the structure of that name in the model.
 type ExperimentReportConfigurationOutputsS3Configuration struct {
-	BucketName *string
-	Prefix     *string
+	BucketName *string `wire:"bucketName"`
+	Prefix     *string `wire:"prefix"`
 }
 
 // ExperimentReportError is the structure of that name in the model.
 type ExperimentReportError struct {
-	Code *string
+	Code *string `wire:"code"`
 }
 
 // ExperimentReportS3Report is the structure of that name in the model.
 type ExperimentReportS3Report struct {
-	Arn        *string
-	ReportType *string
+	Arn        *string `wire:"arn"`
+	ReportType *string `wire:"reportType"`
 }
 
 // ExperimentReportState is the structure of that name in the model.
 type ExperimentReportState struct {
-	Status *string
-	Reason *string
-	Error  *ExperimentReportError
+	Status *string                `wire:"status"`
+	Reason *string                `wire:"reason"`
+	Error  *ExperimentReportError `wire:"error"`
 }
 
 // ExperimentS3LogConfiguration is the structure of that name in the model.
 type ExperimentS3LogConfiguration struct {
-	BucketName *string
-	Prefix     *string
+	BucketName *string `wire:"bucketName"`
+	Prefix     *string `wire:"prefix"`
 }
 
 // ExperimentState is the structure of that name in the model.
 type ExperimentState struct {
-	Status *string
-	Reason *string
-	Error  *ExperimentError
+	Status *string          `wire:"status"`
+	Reason *string          `wire:"reason"`
+	Error  *ExperimentError `wire:"error"`
 }
 
 // ExperimentStopCondition is the structure of that name in the model.
 type ExperimentStopCondition struct {
-	Source *string
-	Value  *string
+	Source *string `wire:"source"`
+	Value  *string `wire:"value"`
 }
 
 // ExperimentSummary is the structure of that name in the model.
 type ExperimentSummary struct {
-	Id                   *string
-	Arn                  *string
-	ExperimentTemplateId *string
-	State                *ExperimentState
-	CreationTime         *time.Time
-	Tags                 map[string]string
-	ExperimentOptions    *ExperimentOptions
+	Id                   *string            `wire:"id"`
+	Arn                  *string            `wire:"arn"`
+	ExperimentTemplateId *string            `wire:"experimentTemplateId"`
+	State                *ExperimentState   `wire:"state"`
+	CreationTime         *time.Time         `wire:"creationTime"`
+	Tags                 map[string]string  `wire:"tags"`
+	ExperimentOptions    *ExperimentOptions `wire:"experimentOptions"`
 }
 
 // ExperimentTarget is the structure of that name in the model.
 type ExperimentTarget struct {
-	ResourceType  *string
-	ResourceArns  []string
-	ResourceTags  map[string]string
-	Filters       []*ExperimentTargetFilter
-	SelectionMode *string
-	Parameters    map[string]string
+	ResourceType  *string                   `wire:"resourceType"`
+	ResourceArns  []string                  `wire:"resourceArns"`
+	ResourceTags  map[string]string         `wire:"resourceTags"`
+	Filters       []*ExperimentTargetFilter `wire:"filters"`
+	SelectionMode *string                   `wire:"selectionMode"`
+	Parameters    map[string]string         `wire:"parameters"`
 }
 
 // ExperimentTargetFilter is the structure of that name in the model.
 type ExperimentTargetFilter struct {
-	Path   *string
-	Values []string
+	Path   *string  `wire:"path"`
+	Values []string `wire:"values"`
 }
 
 // ExperimentTemplate is the structure of that name in the model.
 type ExperimentTemplate struct {
-	Id                               *string
-	Arn                              *string
-	Description                      *string
-	Targets                          map[string]*ExperimentTemplateTarget
-	Actions                          map[string]*ExperimentTemplateAction
-	StopConditions                   []*ExperimentTemplateStopCondition
-	CreationTime                     *time.Time
-	LastUpdateTime                   *time.Time
-	RoleArn                          *string
-	Tags                             map[string]string
-	LogConfiguration                 *ExperimentTemplateLogConfiguration
-	ExperimentOptions                *ExperimentTemplateExperimentOptions
-	TargetAccountConfigurationsCount *int64
-	ExperimentReportConfiguration    *ExperimentTemplateReportConfiguration
+	Id                               *string                                `wire:"id"`
+	Arn                              *string                                `wire:"arn"`
+	Description                      *string                                `wire:"description"`
+	Targets                          map[string]*ExperimentTemplateTarget   `wire:"targets"`
+	Actions                          map[string]*ExperimentTemplateAction   `wire:"actions"`
+	StopConditions                   []*ExperimentTemplateStopCondition     `wire:"stopConditions"`
+	CreationTime                     *time.Time                             `wire:"creationTime"`
+	LastUpdateTime                   *time.Time                             `wire:"lastUpdateTime"`
+	RoleArn                          *string                                `wire:"roleArn"`
+	Tags                             map[string]string                      `wire:"tags"`
+	LogConfiguration                 *ExperimentTemplateLogConfiguration    `wire:"logConfiguration"`
+	ExperimentOptions                *ExperimentTemplateExperimentOptions   `wire:"experimentOptions"`
+	TargetAccountConfigurationsCount *int64                                 `wire:"targetAccountConfigurationsCount"`
+	ExperimentReportConfiguration    *ExperimentTemplateReportConfiguration `wire:"experimentReportConfiguration"`
 }
 
 // ExperimentTemplateAction is the structure of that name in the model.
 type ExperimentTemplateAction struct {
-	ActionId    *string
-	Description *string
-	Parameters  map[string]string
-	Targets     map[string]string
-	StartAfter  []string
+	ActionId    *string           `wire:"actionId"`
+	Description *string           `wire:"description"`
+	Parameters  map[string]string `wire:"parameters"`
+	Targets     map[string]string `wire:"targets"`
+	StartAfter  []string          `wire:"startAfter"`
 }
 
 // ExperimentTemplateCloudWatchLogsLogConfiguration is the structure of that name in the model.
 type ExperimentTemplateCloudWatchLogsLogConfiguration struct {
-	LogGroupArn *string
+	LogGroupArn *string `wire:"logGroupArn"`
 }
 
 // ExperimentTemplateCloudWatchLogsLogConfigurationInput is the structure of that name in the model.
 type ExperimentTemplateCloudWatchLogsLogConfigurationInput struct {
-	LogGroupArn *string
+	LogGroupArn *string `wire:"logGroupArn"`
 }
 
 // ExperimentTemplateExperimentOptions is the structure of that name in the model.
 type ExperimentTemplateExperimentOptions struct {
-	AccountTargeting          *string
-	EmptyTargetResolutionMode *string
+	AccountTargeting          *string `wire:"accountTargeting"`
+	EmptyTargetResolutionMode *string `wire:"emptyTargetResolutionMode"`
 }
 
 // ExperimentTemplateLogConfiguration is the structure of that name in the model.
 type ExperimentTemplateLogConfiguration struct {
-	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfiguration
-	S3Configuration             *ExperimentTemplateS3LogConfiguration
-	LogSchemaVersion            *int64
+	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfiguration `wire:"cloudWatchLogsConfiguration"`
+	S3Configuration             *ExperimentTemplateS3LogConfiguration             `wire:"s3Configuration"`
+	LogSchemaVersion            *int64                                            `wire:"logSchemaVersion"`
 }
 
 // ExperimentTemplateReportConfiguration is the structure of that name in the model.
 type ExperimentTemplateReportConfiguration struct {
-	Outputs                *ExperimentTemplateReportConfigurationOutputs
-	DataSources            *ExperimentTemplateReportConfigurationDataSources
-	PreExperimentDuration  *string
-	PostExperimentDuration *string
+	Outputs                *ExperimentTemplateReportConfigurationOutputs     `wire:"outputs"`
+	DataSources            *ExperimentTemplateReportConfigurationDataSources `wire:"dataSources"`
+	PreExperimentDuration  *string                                           `wire:"preExperimentDuration"`
+	PostExperimentDuration *string                                           `wire:"postExperimentDuration"`
 }
 
 // ExperimentTemplateReportConfigurationCloudWatchDashboard is the structure of that name in the model.
 type ExperimentTemplateReportConfigurationCloudWatchDashboard struct {
-	DashboardIdentifier *string
+	DashboardIdentifier *string `wire:"dashboardIdentifier"`
 }
 
 // ExperimentTemplateReportConfigurationDataSources is the structure of that name in the model.
 type ExperimentTemplateReportConfigurationDataSources struct {
-	CloudWatchDashboards []*ExperimentTemplateReportConfigurationCloudWatchDashboard
+	CloudWatchDashboards []*ExperimentTemplateReportConfigurationCloudWatchDashboard `wire:"cloudWatchDashboards"`
 }
 
 // ExperimentTemplateReportConfigurationOutputs is the structure of that name in the model.
 type ExperimentTemplateReportConfigurationOutputs struct {
-	S3Configuration *ReportConfigurationS3Output
+	S3Configuration *ReportConfigurationS3Output `wire:"s3Configuration"`
 }
 
 // ExperimentTemplateS3LogConfiguration is the structure of that name in the model.
 type ExperimentTemplateS3LogConfiguration struct {
-	BucketName *string
-	Prefix     *string
+	BucketName *string `wire:"bucketName"`
+	Prefix     *string `wire:"prefix"`
 }
 
 // ExperimentTemplateStopCondition is the structure of that name in the model.
 type ExperimentTemplateStopCondition struct {
-	Source *string
-	Value  *string
+	Source *string `wire:"source"`
+	Value  *string `wire:"value"`
 }
 
 // ExperimentTemplateSummary is the structure of that name in the model.
 type ExperimentTemplateSummary struct {
-	Id             *string
-	Arn            *string
-	Description    *string
-	CreationTime   *time.Time
-	LastUpdateTime *time.Time
-	Tags           map[string]string
+	Id             *string           `wire:"id"`
+	Arn            *string           `wire:"arn"`
+	Description    *string           `wire:"description"`
+	CreationTime   *time.Time        `wire:"creationTime"`
+	LastUpdateTime *time.Time        `wire:"lastUpdateTime"`
+	Tags           map[string]string `wire:"tags"`
 }
 
 // ExperimentTemplateTarget is the structure of that name in the model.
 type ExperimentTemplateTarget struct {
-	ResourceType  *string
-	ResourceArns  []string
-	ResourceTags  map[string]string
-	Filters       []*ExperimentTemplateTargetFilter
-	SelectionMode *string
-	Parameters    map[string]string
+	ResourceType  *string                           `wire:"resourceType"`
+	ResourceArns  []string                          `wire:"resourceArns"`
+	ResourceTags  map[string]string                 `wire:"resourceTags"`
+	Filters       []*ExperimentTemplateTargetFilter `wire:"filters"`
+	SelectionMode *string                           `wire:"selectionMode"`
+	Parameters    map[string]string                 `wire:"parameters"`
 }
 
 // ExperimentTemplateTargetFilter is the structure of that name in the model.
 type ExperimentTemplateTargetFilter struct {
-	Path   *string
-	Values []string
+	Path   *string  `wire:"path"`
+	Values []string `wire:"values"`
 }
 
 // ExperimentTemplateTargetInputFilter is the structure of that name in the model.
 type ExperimentTemplateTargetInputFilter struct {
-	Path   *string
-	Values []string
+	Path   *string  `wire:"path"`
+	Values []string `wire:"values"`
 }
 
 // GetActionRequest is the structure of that name in the model.
 type GetActionRequest struct {
-	Id *string
+	Id *string `wire:"id,uri"`
 }
 
 // GetActionResponse is the structure of that name in the model.
 type GetActionResponse struct {
-	Action *Action
+	Action *Action `wire:"action"`
 }
 
 // GetExperimentRequest is the structure of that name in the model.
 type GetExperimentRequest struct {
-	Id *string
+	Id *string `wire:"id,uri"`
 }
 
 // GetExperimentResponse is the structure of that name in the model.
 type GetExperimentResponse struct {
-	Experiment *Experiment
+	Experiment *Experiment `wire:"experiment"`
 }
 
 // GetExperimentTemplateRequest is the structure of that name in the model.
 type GetExperimentTemplateRequest struct {
-	Id *string
+	Id *string `wire:"id,uri"`
 }
 
 // GetExperimentTemplateResponse is the structure of that name in the model.
 type GetExperimentTemplateResponse struct {
-	ExperimentTemplate *ExperimentTemplate
+	ExperimentTemplate *ExperimentTemplate `wire:"experimentTemplate"`
 }
 
 // GetTargetResourceTypeRequest is the structure of that name in the model.
 type GetTargetResourceTypeRequest struct {
-	ResourceType *string
+	ResourceType *string `wire:"resourceType,uri"`
 }
 
 // GetTargetResourceTypeResponse is the structure of that name in the model.
 type GetTargetResourceTypeResponse struct {
-	TargetResourceType *TargetResourceType
+	TargetResourceType *TargetResourceType `wire:"targetResourceType"`
 }
 
 // ListActionsRequest is the structure of that name in the model.
 type ListActionsRequest struct {
-	MaxResults *int64
-	NextToken  *string
+	MaxResults *int64  `wire:"maxResults,querystring"`
+	NextToken  *string `wire:"nextToken,querystring"`
 }
 
 // ListActionsResponse is the structure of that name in the model.
 type ListActionsResponse struct {
-	Actions   []*ActionSummary
-	NextToken *string
+	Actions   []*ActionSummary `wire:"actions"`
+	NextToken *string          `wire:"nextToken"`
 }
 
 // ListExperimentResolvedTargetsRequest is the structure of that name in the model.
 type ListExperimentResolvedTargetsRequest struct {
-	ExperimentId *string
-	MaxResults   *int64
-	NextToken    *string
-	TargetName   *string
+	ExperimentId *string `wire:"id,uri"`
+	MaxResults   *int64  `wire:"maxResults,querystring"`
+	NextToken    *string `wire:"nextToken,querystring"`
+	TargetName   *string `wire:"targetName,querystring"`
 }
 
 // ListExperimentResolvedTargetsResponse is the structure of that name in the model.
 type ListExperimentResolvedTargetsResponse struct {
-	ResolvedTargets []*ResolvedTarget
-	NextToken       *string
+	ResolvedTargets []*ResolvedTarget `wire:"resolvedTargets"`
+	NextToken       *string           `wire:"nextToken"`
 }
 
 // ListExperimentTemplatesRequest is the structure of that name in the model.
 type ListExperimentTemplatesRequest struct {
-	MaxResults *int64
-	NextToken  *string
+	MaxResults *int64  `wire:"maxResults,querystring"`
+	NextToken  *string `wire:"nextToken,querystring"`
 }
 
 // ListExperimentTemplatesResponse is the structure of that name in the model.
 type ListExperimentTemplatesResponse struct {
-	ExperimentTemplates []*ExperimentTemplateSummary
-	NextToken           *string
+	ExperimentTemplates []*ExperimentTemplateSummary `wire:"experimentTemplates"`
+	NextToken           *string                      `wire:"nextToken"`
 }
 
 // ListExperimentsRequest is the structure of that name in the model.
 type ListExperimentsRequest struct {
-	MaxResults           *int64
-	NextToken            *string
-	ExperimentTemplateId *string
+	MaxResults           *int64  `wire:"maxResults,querystring"`
+	NextToken            *string `wire:"nextToken,querystring"`
+	ExperimentTemplateId *string `wire:"experimentTemplateId,querystring"`
 }
 
 // ListExperimentsResponse is the structure of that name in the model.
 type ListExperimentsResponse struct {
-	Experiments []*ExperimentSummary
-	NextToken   *string
+	Experiments []*ExperimentSummary `wire:"experiments"`
+	NextToken   *string              `wire:"nextToken"`
 }
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn,uri"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
 type ListTagsForResourceResponse struct {
-	Tags map[string]string
+	Tags map[string]string `wire:"tags"`
 }
 
 // ListTargetResourceTypesRequest is the structure of that name in the model.
 type ListTargetResourceTypesRequest struct {
-	MaxResults *int64
-	NextToken  *string
+	MaxResults *int64  `wire:"maxResults,querystring"`
+	NextToken  *string `wire:"nextToken,querystring"`
 }
 
 // ListTargetResourceTypesResponse is the structure of that name in the model.
 type ListTargetResourceTypesResponse struct {
-	TargetResourceTypes []*TargetResourceTypeSummary
-	NextToken           *string
+	TargetResourceTypes []*TargetResourceTypeSummary `wire:"targetResourceTypes"`
+	NextToken           *string                      `wire:"nextToken"`
 }
 
 // ReportConfigurationS3Output is the structure of that name in the model.
 type ReportConfigurationS3Output struct {
-	BucketName *string
-	Prefix     *string
+	BucketName *string `wire:"bucketName"`
+	Prefix     *string `wire:"prefix"`
 }
 
 // ResolvedTarget is the structure of that name in the model.
 type ResolvedTarget struct {
-	ResourceType      *string
-	TargetName        *string
-	TargetInformation map[string]string
+	ResourceType      *string           `wire:"resourceType"`
+	TargetName        *string           `wire:"targetName"`
+	TargetInformation map[string]string `wire:"targetInformation"`
 }
 
 // StartExperimentExperimentOptionsInput is the structure of that name in the model.
 type StartExperimentExperimentOptionsInput struct {
-	ActionsMode *string
+	ActionsMode *string `wire:"actionsMode"`
 }
 
 // StartExperimentRequest is the structure of that name in the model.
 type StartExperimentRequest struct {
-	ClientToken          *string
-	ExperimentTemplateId *string
-	ExperimentOptions    *StartExperimentExperimentOptionsInput
-	Tags                 map[string]string
+	ClientToken          *string                                `wire:"clientToken"`
+	ExperimentTemplateId *string                                `wire:"experimentTemplateId"`
+	ExperimentOptions    *StartExperimentExperimentOptionsInput `wire:"experimentOptions"`
+	Tags                 map[string]string                      `wire:"tags"`
 }
 
 // StartExperimentResponse is the structure of that name in the model.
 type StartExperimentResponse struct {
-	Experiment *Experiment
+	Experiment *Experiment `wire:"experiment"`
 }
 
 // StopExperimentRequest is the structure of that name in the model.
 type StopExperimentRequest struct {
-	Id *string
+	Id *string `wire:"id,uri"`
 }
 
 // StopExperimentResponse is the structure of that name in the model.
 type StopExperimentResponse struct {
-	Experiment *Experiment
+	Experiment *Experiment `wire:"experiment"`
 }
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	ResourceArn *string
-	Tags        map[string]string
+	ResourceArn *string           `wire:"resourceArn,uri"`
+	Tags        map[string]string `wire:"tags"`
 }
 
 // TagResourceResponse is the structure of that name in the model.
@@ -546,27 +546,27 @@ type TagResourceResponse struct {
 
 // TargetResourceType is the structure of that name in the model.
 type TargetResourceType struct {
-	ResourceType *string
-	Description  *string
-	Parameters   map[string]*TargetResourceTypeParameter
+	ResourceType *string                                 `wire:"resourceType"`
+	Description  *string                                 `wire:"description"`
+	Parameters   map[string]*TargetResourceTypeParameter `wire:"parameters"`
 }
 
 // TargetResourceTypeParameter is the structure of that name in the model.
 type TargetResourceTypeParameter struct {
-	Description *string
-	Required    *bool
+	Description *string `wire:"description"`
+	Required    *bool   `wire:"required"`
 }
 
 // TargetResourceTypeSummary is the structure of that name in the model.
 type TargetResourceTypeSummary struct {
-	ResourceType *string
-	Description  *string
+	ResourceType *string `wire:"resourceType"`
+	Description  *string `wire:"description"`
 }
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	ResourceArn *string
-	TagKeys     []string
+	ResourceArn *string  `wire:"resourceArn,uri"`
+	TagKeys     []string `wire:"tagKeys,querystring"`
 }
 
 // UntagResourceResponse is the structure of that name in the model.
@@ -575,53 +575,53 @@ type UntagResourceResponse struct {
 
 // UpdateExperimentTemplateActionInputItem is the structure of that name in the model.
 type UpdateExperimentTemplateActionInputItem struct {
-	ActionId    *string
-	Description *string
-	Parameters  map[string]string
-	Targets     map[string]string
-	StartAfter  []string
+	ActionId    *string           `wire:"actionId"`
+	Description *string           `wire:"description"`
+	Parameters  map[string]string `wire:"parameters"`
+	Targets     map[string]string `wire:"targets"`
+	StartAfter  []string          `wire:"startAfter"`
 }
 
 // UpdateExperimentTemplateExperimentOptionsInput is the structure of that name in the model.
 type UpdateExperimentTemplateExperimentOptionsInput struct {
-	EmptyTargetResolutionMode *string
+	EmptyTargetResolutionMode *string `wire:"emptyTargetResolutionMode"`
 }
 
 // UpdateExperimentTemplateLogConfigurationInput is the structure of that name in the model.
 type UpdateExperimentTemplateLogConfigurationInput struct {
-	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfigurationInput
-	LogSchemaVersion            *int64
+	CloudWatchLogsConfiguration *ExperimentTemplateCloudWatchLogsLogConfigurationInput `wire:"cloudWatchLogsConfiguration"`
+	LogSchemaVersion            *int64                                                 `wire:"logSchemaVersion"`
 }
 
 // UpdateExperimentTemplateRequest is the structure of that name in the model.
 type UpdateExperimentTemplateRequest struct {
-	Id                *string
-	Description       *string
-	StopConditions    []*UpdateExperimentTemplateStopConditionInput
-	Targets           map[string]*UpdateExperimentTemplateTargetInput
-	Actions           map[string]*UpdateExperimentTemplateActionInputItem
-	RoleArn           *string
-	LogConfiguration  *UpdateExperimentTemplateLogConfigurationInput
-	ExperimentOptions *UpdateExperimentTemplateExperimentOptionsInput
+	Id                *string                                             `wire:"id,uri"`
+	Description       *string                                             `wire:"description"`
+	StopConditions    []*UpdateExperimentTemplateStopConditionInput       `wire:"stopConditions"`
+	Targets           map[string]*UpdateExperimentTemplateTargetInput     `wire:"targets"`
+	Actions           map[string]*UpdateExperimentTemplateActionInputItem `wire:"actions"`
+	RoleArn           *string                                             `wire:"roleArn"`
+	LogConfiguration  *UpdateExperimentTemplateLogConfigurationInput      `wire:"logConfiguration"`
+	ExperimentOptions *UpdateExperimentTemplateExperimentOptionsInput     `wire:"experimentOptions"`
 }
 
 // UpdateExperimentTemplateResponse is the structure of that name in the model.
 type UpdateExperimentTemplateResponse struct {
-	ExperimentTemplate *ExperimentTemplate
+	ExperimentTemplate *ExperimentTemplate `wire:"experimentTemplate"`
 }
 
 // UpdateExperimentTemplateStopConditionInput is the structure of that name in the model.
 type UpdateExperimentTemplateStopConditionInput struct {
-	Source *string
-	Value  *string
+	Source *string `wire:"source"`
+	Value  *string `wire:"value"`
 }
 
 // UpdateExperimentTemplateTargetInput is the structure of that name in the model.
 type UpdateExperimentTemplateTargetInput struct {
-	ResourceType  *string
-	ResourceArns  []string
-	ResourceTags  map[string]string
-	Filters       []*ExperimentTemplateTargetInputFilter
-	SelectionMode *string
-	Parameters    map[string]string
+	ResourceType  *string                                `wire:"resourceType"`
+	ResourceArns  []string                               `wire:"resourceArns"`
+	ResourceTags  map[string]string                      `wire:"resourceTags"`
+	Filters       []*ExperimentTemplateTargetInputFilter `wire:"filters"`
+	SelectionMode *string                                `wire:"selectionMode"`
+	Parameters    map[string]string                      `wire:"parameters"`
 }

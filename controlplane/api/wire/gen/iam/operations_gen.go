@@ -16,6 +16,369 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateUserRequest) Operation() (*protocol.Service, string, *CreateUserResponse) {
+	return Service, "CreateUser", new(CreateUserResponse)
+}
+func (*GetUserRequest) Operation() (*protocol.Service, string, *GetUserResponse) {
+	return Service, "GetUser", new(GetUserResponse)
+}
+func (*ListUsersRequest) Operation() (*protocol.Service, string, *ListUsersResponse) {
+	return Service, "ListUsers", new(ListUsersResponse)
+}
+func (*UpdateUserRequest) Operation() (*protocol.Service, string, *UpdateUserResult) {
+	return Service, "UpdateUser", new(UpdateUserResult)
+}
+func (*DeleteUserRequest) Operation() (*protocol.Service, string, *DeleteUserResult) {
+	return Service, "DeleteUser", new(DeleteUserResult)
+}
+func (*CreateGroupRequest) Operation() (*protocol.Service, string, *CreateGroupResponse) {
+	return Service, "CreateGroup", new(CreateGroupResponse)
+}
+func (*GetGroupRequest) Operation() (*protocol.Service, string, *GetGroupResponse) {
+	return Service, "GetGroup", new(GetGroupResponse)
+}
+func (*ListGroupsRequest) Operation() (*protocol.Service, string, *ListGroupsResponse) {
+	return Service, "ListGroups", new(ListGroupsResponse)
+}
+func (*UpdateGroupRequest) Operation() (*protocol.Service, string, *UpdateGroupResult) {
+	return Service, "UpdateGroup", new(UpdateGroupResult)
+}
+func (*DeleteGroupRequest) Operation() (*protocol.Service, string, *DeleteGroupResult) {
+	return Service, "DeleteGroup", new(DeleteGroupResult)
+}
+func (*AddUserToGroupRequest) Operation() (*protocol.Service, string, *AddUserToGroupResult) {
+	return Service, "AddUserToGroup", new(AddUserToGroupResult)
+}
+func (*RemoveUserFromGroupRequest) Operation() (*protocol.Service, string, *RemoveUserFromGroupResult) {
+	return Service, "RemoveUserFromGroup", new(RemoveUserFromGroupResult)
+}
+func (*ListGroupsForUserRequest) Operation() (*protocol.Service, string, *ListGroupsForUserResponse) {
+	return Service, "ListGroupsForUser", new(ListGroupsForUserResponse)
+}
+func (*CreateRoleRequest) Operation() (*protocol.Service, string, *CreateRoleResponse) {
+	return Service, "CreateRole", new(CreateRoleResponse)
+}
+func (*GetRoleRequest) Operation() (*protocol.Service, string, *GetRoleResponse) {
+	return Service, "GetRole", new(GetRoleResponse)
+}
+func (*ListRolesRequest) Operation() (*protocol.Service, string, *ListRolesResponse) {
+	return Service, "ListRoles", new(ListRolesResponse)
+}
+func (*UpdateRoleRequest) Operation() (*protocol.Service, string, *UpdateRoleResponse) {
+	return Service, "UpdateRole", new(UpdateRoleResponse)
+}
+func (*UpdateRoleDescriptionRequest) Operation() (*protocol.Service, string, *UpdateRoleDescriptionResponse) {
+	return Service, "UpdateRoleDescription", new(UpdateRoleDescriptionResponse)
+}
+func (*UpdateAssumeRolePolicyRequest) Operation() (*protocol.Service, string, *UpdateAssumeRolePolicyResult) {
+	return Service, "UpdateAssumeRolePolicy", new(UpdateAssumeRolePolicyResult)
+}
+func (*DeleteRoleRequest) Operation() (*protocol.Service, string, *DeleteRoleResult) {
+	return Service, "DeleteRole", new(DeleteRoleResult)
+}
+func (*CreateServiceLinkedRoleRequest) Operation() (*protocol.Service, string, *CreateServiceLinkedRoleResponse) {
+	return Service, "CreateServiceLinkedRole", new(CreateServiceLinkedRoleResponse)
+}
+func (*DeleteServiceLinkedRoleRequest) Operation() (*protocol.Service, string, *DeleteServiceLinkedRoleResponse) {
+	return Service, "DeleteServiceLinkedRole", new(DeleteServiceLinkedRoleResponse)
+}
+func (*GetServiceLinkedRoleDeletionStatusRequest) Operation() (*protocol.Service, string, *GetServiceLinkedRoleDeletionStatusResponse) {
+	return Service, "GetServiceLinkedRoleDeletionStatus", new(GetServiceLinkedRoleDeletionStatusResponse)
+}
+func (*PutUserPolicyRequest) Operation() (*protocol.Service, string, *PutUserPolicyResult) {
+	return Service, "PutUserPolicy", new(PutUserPolicyResult)
+}
+func (*GetUserPolicyRequest) Operation() (*protocol.Service, string, *GetUserPolicyResponse) {
+	return Service, "GetUserPolicy", new(GetUserPolicyResponse)
+}
+func (*ListUserPoliciesRequest) Operation() (*protocol.Service, string, *ListUserPoliciesResponse) {
+	return Service, "ListUserPolicies", new(ListUserPoliciesResponse)
+}
+func (*DeleteUserPolicyRequest) Operation() (*protocol.Service, string, *DeleteUserPolicyResult) {
+	return Service, "DeleteUserPolicy", new(DeleteUserPolicyResult)
+}
+func (*PutGroupPolicyRequest) Operation() (*protocol.Service, string, *PutGroupPolicyResult) {
+	return Service, "PutGroupPolicy", new(PutGroupPolicyResult)
+}
+func (*GetGroupPolicyRequest) Operation() (*protocol.Service, string, *GetGroupPolicyResponse) {
+	return Service, "GetGroupPolicy", new(GetGroupPolicyResponse)
+}
+func (*ListGroupPoliciesRequest) Operation() (*protocol.Service, string, *ListGroupPoliciesResponse) {
+	return Service, "ListGroupPolicies", new(ListGroupPoliciesResponse)
+}
+func (*DeleteGroupPolicyRequest) Operation() (*protocol.Service, string, *DeleteGroupPolicyResult) {
+	return Service, "DeleteGroupPolicy", new(DeleteGroupPolicyResult)
+}
+func (*PutRolePolicyRequest) Operation() (*protocol.Service, string, *PutRolePolicyResult) {
+	return Service, "PutRolePolicy", new(PutRolePolicyResult)
+}
+func (*GetRolePolicyRequest) Operation() (*protocol.Service, string, *GetRolePolicyResponse) {
+	return Service, "GetRolePolicy", new(GetRolePolicyResponse)
+}
+func (*ListRolePoliciesRequest) Operation() (*protocol.Service, string, *ListRolePoliciesResponse) {
+	return Service, "ListRolePolicies", new(ListRolePoliciesResponse)
+}
+func (*DeleteRolePolicyRequest) Operation() (*protocol.Service, string, *DeleteRolePolicyResult) {
+	return Service, "DeleteRolePolicy", new(DeleteRolePolicyResult)
+}
+func (*AttachUserPolicyRequest) Operation() (*protocol.Service, string, *AttachUserPolicyResult) {
+	return Service, "AttachUserPolicy", new(AttachUserPolicyResult)
+}
+func (*DetachUserPolicyRequest) Operation() (*protocol.Service, string, *DetachUserPolicyResult) {
+	return Service, "DetachUserPolicy", new(DetachUserPolicyResult)
+}
+func (*ListAttachedUserPoliciesRequest) Operation() (*protocol.Service, string, *ListAttachedUserPoliciesResponse) {
+	return Service, "ListAttachedUserPolicies", new(ListAttachedUserPoliciesResponse)
+}
+func (*AttachGroupPolicyRequest) Operation() (*protocol.Service, string, *AttachGroupPolicyResult) {
+	return Service, "AttachGroupPolicy", new(AttachGroupPolicyResult)
+}
+func (*DetachGroupPolicyRequest) Operation() (*protocol.Service, string, *DetachGroupPolicyResult) {
+	return Service, "DetachGroupPolicy", new(DetachGroupPolicyResult)
+}
+func (*ListAttachedGroupPoliciesRequest) Operation() (*protocol.Service, string, *ListAttachedGroupPoliciesResponse) {
+	return Service, "ListAttachedGroupPolicies", new(ListAttachedGroupPoliciesResponse)
+}
+func (*AttachRolePolicyRequest) Operation() (*protocol.Service, string, *AttachRolePolicyResult) {
+	return Service, "AttachRolePolicy", new(AttachRolePolicyResult)
+}
+func (*DetachRolePolicyRequest) Operation() (*protocol.Service, string, *DetachRolePolicyResult) {
+	return Service, "DetachRolePolicy", new(DetachRolePolicyResult)
+}
+func (*ListAttachedRolePoliciesRequest) Operation() (*protocol.Service, string, *ListAttachedRolePoliciesResponse) {
+	return Service, "ListAttachedRolePolicies", new(ListAttachedRolePoliciesResponse)
+}
+func (*PutUserPermissionsBoundaryRequest) Operation() (*protocol.Service, string, *PutUserPermissionsBoundaryResult) {
+	return Service, "PutUserPermissionsBoundary", new(PutUserPermissionsBoundaryResult)
+}
+func (*DeleteUserPermissionsBoundaryRequest) Operation() (*protocol.Service, string, *DeleteUserPermissionsBoundaryResult) {
+	return Service, "DeleteUserPermissionsBoundary", new(DeleteUserPermissionsBoundaryResult)
+}
+func (*PutRolePermissionsBoundaryRequest) Operation() (*protocol.Service, string, *PutRolePermissionsBoundaryResult) {
+	return Service, "PutRolePermissionsBoundary", new(PutRolePermissionsBoundaryResult)
+}
+func (*DeleteRolePermissionsBoundaryRequest) Operation() (*protocol.Service, string, *DeleteRolePermissionsBoundaryResult) {
+	return Service, "DeleteRolePermissionsBoundary", new(DeleteRolePermissionsBoundaryResult)
+}
+func (*CreatePolicyRequest) Operation() (*protocol.Service, string, *CreatePolicyResponse) {
+	return Service, "CreatePolicy", new(CreatePolicyResponse)
+}
+func (*GetPolicyRequest) Operation() (*protocol.Service, string, *GetPolicyResponse) {
+	return Service, "GetPolicy", new(GetPolicyResponse)
+}
+func (*ListPoliciesRequest) Operation() (*protocol.Service, string, *ListPoliciesResponse) {
+	return Service, "ListPolicies", new(ListPoliciesResponse)
+}
+func (*DeletePolicyRequest) Operation() (*protocol.Service, string, *DeletePolicyResult) {
+	return Service, "DeletePolicy", new(DeletePolicyResult)
+}
+func (*CreatePolicyVersionRequest) Operation() (*protocol.Service, string, *CreatePolicyVersionResponse) {
+	return Service, "CreatePolicyVersion", new(CreatePolicyVersionResponse)
+}
+func (*GetPolicyVersionRequest) Operation() (*protocol.Service, string, *GetPolicyVersionResponse) {
+	return Service, "GetPolicyVersion", new(GetPolicyVersionResponse)
+}
+func (*ListPolicyVersionsRequest) Operation() (*protocol.Service, string, *ListPolicyVersionsResponse) {
+	return Service, "ListPolicyVersions", new(ListPolicyVersionsResponse)
+}
+func (*DeletePolicyVersionRequest) Operation() (*protocol.Service, string, *DeletePolicyVersionResult) {
+	return Service, "DeletePolicyVersion", new(DeletePolicyVersionResult)
+}
+func (*SetDefaultPolicyVersionRequest) Operation() (*protocol.Service, string, *SetDefaultPolicyVersionResult) {
+	return Service, "SetDefaultPolicyVersion", new(SetDefaultPolicyVersionResult)
+}
+func (*ListEntitiesForPolicyRequest) Operation() (*protocol.Service, string, *ListEntitiesForPolicyResponse) {
+	return Service, "ListEntitiesForPolicy", new(ListEntitiesForPolicyResponse)
+}
+func (*CreateAccessKeyRequest) Operation() (*protocol.Service, string, *CreateAccessKeyResponse) {
+	return Service, "CreateAccessKey", new(CreateAccessKeyResponse)
+}
+func (*GetAccessKeyLastUsedRequest) Operation() (*protocol.Service, string, *GetAccessKeyLastUsedResponse) {
+	return Service, "GetAccessKeyLastUsed", new(GetAccessKeyLastUsedResponse)
+}
+func (*ListAccessKeysRequest) Operation() (*protocol.Service, string, *ListAccessKeysResponse) {
+	return Service, "ListAccessKeys", new(ListAccessKeysResponse)
+}
+func (*UpdateAccessKeyRequest) Operation() (*protocol.Service, string, *UpdateAccessKeyResult) {
+	return Service, "UpdateAccessKey", new(UpdateAccessKeyResult)
+}
+func (*DeleteAccessKeyRequest) Operation() (*protocol.Service, string, *DeleteAccessKeyResult) {
+	return Service, "DeleteAccessKey", new(DeleteAccessKeyResult)
+}
+func (*CreateInstanceProfileRequest) Operation() (*protocol.Service, string, *CreateInstanceProfileResponse) {
+	return Service, "CreateInstanceProfile", new(CreateInstanceProfileResponse)
+}
+func (*GetInstanceProfileRequest) Operation() (*protocol.Service, string, *GetInstanceProfileResponse) {
+	return Service, "GetInstanceProfile", new(GetInstanceProfileResponse)
+}
+func (*ListInstanceProfilesRequest) Operation() (*protocol.Service, string, *ListInstanceProfilesResponse) {
+	return Service, "ListInstanceProfiles", new(ListInstanceProfilesResponse)
+}
+func (*ListInstanceProfilesForRoleRequest) Operation() (*protocol.Service, string, *ListInstanceProfilesForRoleResponse) {
+	return Service, "ListInstanceProfilesForRole", new(ListInstanceProfilesForRoleResponse)
+}
+func (*DeleteInstanceProfileRequest) Operation() (*protocol.Service, string, *DeleteInstanceProfileResult) {
+	return Service, "DeleteInstanceProfile", new(DeleteInstanceProfileResult)
+}
+func (*AddRoleToInstanceProfileRequest) Operation() (*protocol.Service, string, *AddRoleToInstanceProfileResult) {
+	return Service, "AddRoleToInstanceProfile", new(AddRoleToInstanceProfileResult)
+}
+func (*RemoveRoleFromInstanceProfileRequest) Operation() (*protocol.Service, string, *RemoveRoleFromInstanceProfileResult) {
+	return Service, "RemoveRoleFromInstanceProfile", new(RemoveRoleFromInstanceProfileResult)
+}
+func (*TagUserRequest) Operation() (*protocol.Service, string, *TagUserResult) {
+	return Service, "TagUser", new(TagUserResult)
+}
+func (*UntagUserRequest) Operation() (*protocol.Service, string, *UntagUserResult) {
+	return Service, "UntagUser", new(UntagUserResult)
+}
+func (*ListUserTagsRequest) Operation() (*protocol.Service, string, *ListUserTagsResponse) {
+	return Service, "ListUserTags", new(ListUserTagsResponse)
+}
+func (*TagRoleRequest) Operation() (*protocol.Service, string, *TagRoleResult) {
+	return Service, "TagRole", new(TagRoleResult)
+}
+func (*UntagRoleRequest) Operation() (*protocol.Service, string, *UntagRoleResult) {
+	return Service, "UntagRole", new(UntagRoleResult)
+}
+func (*ListRoleTagsRequest) Operation() (*protocol.Service, string, *ListRoleTagsResponse) {
+	return Service, "ListRoleTags", new(ListRoleTagsResponse)
+}
+func (*TagPolicyRequest) Operation() (*protocol.Service, string, *TagPolicyResult) {
+	return Service, "TagPolicy", new(TagPolicyResult)
+}
+func (*UntagPolicyRequest) Operation() (*protocol.Service, string, *UntagPolicyResult) {
+	return Service, "UntagPolicy", new(UntagPolicyResult)
+}
+func (*ListPolicyTagsRequest) Operation() (*protocol.Service, string, *ListPolicyTagsResponse) {
+	return Service, "ListPolicyTags", new(ListPolicyTagsResponse)
+}
+func (*TagInstanceProfileRequest) Operation() (*protocol.Service, string, *TagInstanceProfileResult) {
+	return Service, "TagInstanceProfile", new(TagInstanceProfileResult)
+}
+func (*UntagInstanceProfileRequest) Operation() (*protocol.Service, string, *UntagInstanceProfileResult) {
+	return Service, "UntagInstanceProfile", new(UntagInstanceProfileResult)
+}
+func (*ListInstanceProfileTagsRequest) Operation() (*protocol.Service, string, *ListInstanceProfileTagsResponse) {
+	return Service, "ListInstanceProfileTags", new(ListInstanceProfileTagsResponse)
+}
+func (*GetAccountSummaryRequest) Operation() (*protocol.Service, string, *GetAccountSummaryResponse) {
+	return Service, "GetAccountSummary", new(GetAccountSummaryResponse)
+}
+func (*GetAccountAuthorizationDetailsRequest) Operation() (*protocol.Service, string, *GetAccountAuthorizationDetailsResponse) {
+	return Service, "GetAccountAuthorizationDetails", new(GetAccountAuthorizationDetailsResponse)
+}
+func (*CreateAccountAliasRequest) Operation() (*protocol.Service, string, *CreateAccountAliasResult) {
+	return Service, "CreateAccountAlias", new(CreateAccountAliasResult)
+}
+func (*DeleteAccountAliasRequest) Operation() (*protocol.Service, string, *DeleteAccountAliasResult) {
+	return Service, "DeleteAccountAlias", new(DeleteAccountAliasResult)
+}
+func (*ListAccountAliasesRequest) Operation() (*protocol.Service, string, *ListAccountAliasesResponse) {
+	return Service, "ListAccountAliases", new(ListAccountAliasesResponse)
+}
+func (*SimulateCustomPolicyRequest) Operation() (*protocol.Service, string, *SimulatePolicyResponse) {
+	return Service, "SimulateCustomPolicy", new(SimulatePolicyResponse)
+}
+func (*SimulatePrincipalPolicyRequest) Operation() (*protocol.Service, string, *SimulatePolicyResponse) {
+	return Service, "SimulatePrincipalPolicy", new(SimulatePolicyResponse)
+}
+func (*GetContextKeysForCustomPolicyRequest) Operation() (*protocol.Service, string, *GetContextKeysForPolicyResponse) {
+	return Service, "GetContextKeysForCustomPolicy", new(GetContextKeysForPolicyResponse)
+}
+func (*GetContextKeysForPrincipalPolicyRequest) Operation() (*protocol.Service, string, *GetContextKeysForPolicyResponse) {
+	return Service, "GetContextKeysForPrincipalPolicy", new(GetContextKeysForPolicyResponse)
+}
+func (*CreateLoginProfileRequest) Operation() (*protocol.Service, string, *CreateLoginProfileResponse) {
+	return Service, "CreateLoginProfile", new(CreateLoginProfileResponse)
+}
+func (*GetLoginProfileRequest) Operation() (*protocol.Service, string, *GetLoginProfileResponse) {
+	return Service, "GetLoginProfile", new(GetLoginProfileResponse)
+}
+func (*UpdateLoginProfileRequest) Operation() (*protocol.Service, string, *UpdateLoginProfileResult) {
+	return Service, "UpdateLoginProfile", new(UpdateLoginProfileResult)
+}
+func (*DeleteLoginProfileRequest) Operation() (*protocol.Service, string, *DeleteLoginProfileResult) {
+	return Service, "DeleteLoginProfile", new(DeleteLoginProfileResult)
+}
+func (*ChangePasswordRequest) Operation() (*protocol.Service, string, *ChangePasswordResult) {
+	return Service, "ChangePassword", new(ChangePasswordResult)
+}
+func (*GetAccountPasswordPolicyRequest) Operation() (*protocol.Service, string, *GetAccountPasswordPolicyResponse) {
+	return Service, "GetAccountPasswordPolicy", new(GetAccountPasswordPolicyResponse)
+}
+func (*UpdateAccountPasswordPolicyRequest) Operation() (*protocol.Service, string, *UpdateAccountPasswordPolicyResult) {
+	return Service, "UpdateAccountPasswordPolicy", new(UpdateAccountPasswordPolicyResult)
+}
+func (*DeleteAccountPasswordPolicyRequest) Operation() (*protocol.Service, string, *DeleteAccountPasswordPolicyResult) {
+	return Service, "DeleteAccountPasswordPolicy", new(DeleteAccountPasswordPolicyResult)
+}
+func (*CreateVirtualMFADeviceRequest) Operation() (*protocol.Service, string, *CreateVirtualMFADeviceResponse) {
+	return Service, "CreateVirtualMFADevice", new(CreateVirtualMFADeviceResponse)
+}
+func (*EnableMFADeviceRequest) Operation() (*protocol.Service, string, *EnableMFADeviceResult) {
+	return Service, "EnableMFADevice", new(EnableMFADeviceResult)
+}
+func (*DeactivateMFADeviceRequest) Operation() (*protocol.Service, string, *DeactivateMFADeviceResult) {
+	return Service, "DeactivateMFADevice", new(DeactivateMFADeviceResult)
+}
+func (*ResyncMFADeviceRequest) Operation() (*protocol.Service, string, *ResyncMFADeviceResult) {
+	return Service, "ResyncMFADevice", new(ResyncMFADeviceResult)
+}
+func (*ListMFADevicesRequest) Operation() (*protocol.Service, string, *ListMFADevicesResponse) {
+	return Service, "ListMFADevices", new(ListMFADevicesResponse)
+}
+func (*ListVirtualMFADevicesRequest) Operation() (*protocol.Service, string, *ListVirtualMFADevicesResponse) {
+	return Service, "ListVirtualMFADevices", new(ListVirtualMFADevicesResponse)
+}
+func (*GetMFADeviceRequest) Operation() (*protocol.Service, string, *GetMFADeviceResponse) {
+	return Service, "GetMFADevice", new(GetMFADeviceResponse)
+}
+func (*DeleteVirtualMFADeviceRequest) Operation() (*protocol.Service, string, *DeleteVirtualMFADeviceResult) {
+	return Service, "DeleteVirtualMFADevice", new(DeleteVirtualMFADeviceResult)
+}
+func (*TagMFADeviceRequest) Operation() (*protocol.Service, string, *TagMFADeviceResult) {
+	return Service, "TagMFADevice", new(TagMFADeviceResult)
+}
+func (*UntagMFADeviceRequest) Operation() (*protocol.Service, string, *UntagMFADeviceResult) {
+	return Service, "UntagMFADevice", new(UntagMFADeviceResult)
+}
+func (*ListMFADeviceTagsRequest) Operation() (*protocol.Service, string, *ListMFADeviceTagsResponse) {
+	return Service, "ListMFADeviceTags", new(ListMFADeviceTagsResponse)
+}
+func (*CreateOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *CreateOpenIDConnectProviderResponse) {
+	return Service, "CreateOpenIDConnectProvider", new(CreateOpenIDConnectProviderResponse)
+}
+func (*GetOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *GetOpenIDConnectProviderResponse) {
+	return Service, "GetOpenIDConnectProvider", new(GetOpenIDConnectProviderResponse)
+}
+func (*ListOpenIDConnectProvidersRequest) Operation() (*protocol.Service, string, *ListOpenIDConnectProvidersResponse) {
+	return Service, "ListOpenIDConnectProviders", new(ListOpenIDConnectProvidersResponse)
+}
+func (*UpdateOpenIDConnectProviderThumbprintRequest) Operation() (*protocol.Service, string, *UpdateOpenIDConnectProviderThumbprintResult) {
+	return Service, "UpdateOpenIDConnectProviderThumbprint", new(UpdateOpenIDConnectProviderThumbprintResult)
+}
+func (*AddClientIDToOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *AddClientIDToOpenIDConnectProviderResult) {
+	return Service, "AddClientIDToOpenIDConnectProvider", new(AddClientIDToOpenIDConnectProviderResult)
+}
+func (*RemoveClientIDFromOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *RemoveClientIDFromOpenIDConnectProviderResult) {
+	return Service, "RemoveClientIDFromOpenIDConnectProvider", new(RemoveClientIDFromOpenIDConnectProviderResult)
+}
+func (*DeleteOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *DeleteOpenIDConnectProviderResult) {
+	return Service, "DeleteOpenIDConnectProvider", new(DeleteOpenIDConnectProviderResult)
+}
+func (*TagOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *TagOpenIDConnectProviderResult) {
+	return Service, "TagOpenIDConnectProvider", new(TagOpenIDConnectProviderResult)
+}
+func (*UntagOpenIDConnectProviderRequest) Operation() (*protocol.Service, string, *UntagOpenIDConnectProviderResult) {
+	return Service, "UntagOpenIDConnectProvider", new(UntagOpenIDConnectProviderResult)
+}
+func (*ListOpenIDConnectProviderTagsRequest) Operation() (*protocol.Service, string, *ListOpenIDConnectProviderTagsResponse) {
+	return Service, "ListOpenIDConnectProviderTags", new(ListOpenIDConnectProviderTagsResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AcceptDelegationRequest",

@@ -86,7 +86,7 @@ type ChangePasswordRequest struct {
 // ContextEntry is the structure of that name in the model.
 type ContextEntry struct {
 	ContextKeyName   *string
-	ContextKeyValues []string
+	ContextKeyValues []string `wire:"ContextKeyValues.member"`
 	ContextKeyType   *string
 }
 
@@ -120,7 +120,7 @@ type CreateGroupResponse struct {
 type CreateInstanceProfileRequest struct {
 	InstanceProfileName *string
 	Path                *string
-	Tags                []*Tag
+	Tags                []*Tag `wire:"Tags.member"`
 }
 
 // CreateInstanceProfileResponse is the structure of that name in the model.
@@ -143,9 +143,9 @@ type CreateLoginProfileResponse struct {
 // CreateOpenIDConnectProviderRequest is the structure of that name in the model.
 type CreateOpenIDConnectProviderRequest struct {
 	Url            *string
-	ClientIDList   []string
-	ThumbprintList []string
-	Tags           []*Tag
+	ClientIDList   []string `wire:"ClientIDList.member"`
+	ThumbprintList []string `wire:"ThumbprintList.member"`
+	Tags           []*Tag   `wire:"Tags.member"`
 }
 
 // CreateOpenIDConnectProviderResponse is the structure of that name in the model.
@@ -160,7 +160,7 @@ type CreatePolicyRequest struct {
 	Path           *string
 	PolicyDocument *string
 	Description    *string
-	Tags           []*Tag
+	Tags           []*Tag `wire:"Tags.member"`
 }
 
 // CreatePolicyResponse is the structure of that name in the model.
@@ -188,7 +188,7 @@ type CreateRoleRequest struct {
 	Description              *string
 	MaxSessionDuration       *int64
 	PermissionsBoundary      *string
-	Tags                     []*Tag
+	Tags                     []*Tag `wire:"Tags.member"`
 }
 
 // CreateRoleResponse is the structure of that name in the model.
@@ -213,7 +213,7 @@ type CreateUserRequest struct {
 	Path                *string
 	UserName            *string
 	PermissionsBoundary *string
-	Tags                []*Tag
+	Tags                []*Tag `wire:"Tags.member"`
 }
 
 // CreateUserResponse is the structure of that name in the model.
@@ -225,7 +225,7 @@ type CreateUserResponse struct {
 type CreateVirtualMFADeviceRequest struct {
 	Path                 *string
 	VirtualMFADeviceName *string
-	Tags                 []*Tag
+	Tags                 []*Tag `wire:"Tags.member"`
 }
 
 // CreateVirtualMFADeviceResponse is the structure of that name in the model.
@@ -396,7 +396,7 @@ type GetAccessKeyLastUsedResponse struct {
 
 // GetAccountAuthorizationDetailsRequest is the structure of that name in the model.
 type GetAccountAuthorizationDetailsRequest struct {
-	Filter   []string
+	Filter   []string `wire:"Filter.member"`
 	MaxItems *int64
 	Marker   *string
 }
@@ -431,7 +431,7 @@ type GetAccountSummaryResponse struct {
 
 // GetContextKeysForCustomPolicyRequest is the structure of that name in the model.
 type GetContextKeysForCustomPolicyRequest struct {
-	PolicyInputList []string
+	PolicyInputList []string `wire:"PolicyInputList.member"`
 }
 
 // GetContextKeysForPolicyResponse is the structure of that name in the model.
@@ -442,7 +442,7 @@ type GetContextKeysForPolicyResponse struct {
 // GetContextKeysForPrincipalPolicyRequest is the structure of that name in the model.
 type GetContextKeysForPrincipalPolicyRequest struct {
 	PolicySourceArn *string
-	PolicyInputList []string
+	PolicyInputList []string `wire:"PolicyInputList.member"`
 }
 
 // GetGroupPolicyRequest is the structure of that name in the model.
@@ -1233,14 +1233,14 @@ type SetDefaultPolicyVersionRequest struct {
 
 // SimulateCustomPolicyRequest is the structure of that name in the model.
 type SimulateCustomPolicyRequest struct {
-	PolicyInputList                    []string
-	PermissionsBoundaryPolicyInputList []string
-	ActionNames                        []string
-	ResourceArns                       []string
+	PolicyInputList                    []string `wire:"PolicyInputList.member"`
+	PermissionsBoundaryPolicyInputList []string `wire:"PermissionsBoundaryPolicyInputList.member"`
+	ActionNames                        []string `wire:"ActionNames.member"`
+	ResourceArns                       []string `wire:"ResourceArns.member"`
 	ResourcePolicy                     *string
 	ResourceOwner                      *string
 	CallerArn                          *string
-	ContextEntries                     []*ContextEntry
+	ContextEntries                     []*ContextEntry `wire:"ContextEntries.member"`
 	ResourceHandlingOption             *string
 	MaxItems                           *int64
 	Marker                             *string
@@ -1256,14 +1256,14 @@ type SimulatePolicyResponse struct {
 // SimulatePrincipalPolicyRequest is the structure of that name in the model.
 type SimulatePrincipalPolicyRequest struct {
 	PolicySourceArn                    *string
-	PolicyInputList                    []string
-	PermissionsBoundaryPolicyInputList []string
-	ActionNames                        []string
-	ResourceArns                       []string
+	PolicyInputList                    []string `wire:"PolicyInputList.member"`
+	PermissionsBoundaryPolicyInputList []string `wire:"PermissionsBoundaryPolicyInputList.member"`
+	ActionNames                        []string `wire:"ActionNames.member"`
+	ResourceArns                       []string `wire:"ResourceArns.member"`
 	ResourcePolicy                     *string
 	ResourceOwner                      *string
 	CallerArn                          *string
-	ContextEntries                     []*ContextEntry
+	ContextEntries                     []*ContextEntry `wire:"ContextEntries.member"`
 	ResourceHandlingOption             *string
 	MaxItems                           *int64
 	Marker                             *string
@@ -1292,73 +1292,73 @@ type Tag struct {
 // TagInstanceProfileRequest is the structure of that name in the model.
 type TagInstanceProfileRequest struct {
 	InstanceProfileName *string
-	Tags                []*Tag
+	Tags                []*Tag `wire:"Tags.member"`
 }
 
 // TagMFADeviceRequest is the structure of that name in the model.
 type TagMFADeviceRequest struct {
 	SerialNumber *string
-	Tags         []*Tag
+	Tags         []*Tag `wire:"Tags.member"`
 }
 
 // TagOpenIDConnectProviderRequest is the structure of that name in the model.
 type TagOpenIDConnectProviderRequest struct {
 	OpenIDConnectProviderArn *string
-	Tags                     []*Tag
+	Tags                     []*Tag `wire:"Tags.member"`
 }
 
 // TagPolicyRequest is the structure of that name in the model.
 type TagPolicyRequest struct {
 	PolicyArn *string
-	Tags      []*Tag
+	Tags      []*Tag `wire:"Tags.member"`
 }
 
 // TagRoleRequest is the structure of that name in the model.
 type TagRoleRequest struct {
 	RoleName *string
-	Tags     []*Tag
+	Tags     []*Tag `wire:"Tags.member"`
 }
 
 // TagUserRequest is the structure of that name in the model.
 type TagUserRequest struct {
 	UserName *string
-	Tags     []*Tag
+	Tags     []*Tag `wire:"Tags.member"`
 }
 
 // UntagInstanceProfileRequest is the structure of that name in the model.
 type UntagInstanceProfileRequest struct {
 	InstanceProfileName *string
-	TagKeys             []string
+	TagKeys             []string `wire:"TagKeys.member"`
 }
 
 // UntagMFADeviceRequest is the structure of that name in the model.
 type UntagMFADeviceRequest struct {
 	SerialNumber *string
-	TagKeys      []string
+	TagKeys      []string `wire:"TagKeys.member"`
 }
 
 // UntagOpenIDConnectProviderRequest is the structure of that name in the model.
 type UntagOpenIDConnectProviderRequest struct {
 	OpenIDConnectProviderArn *string
-	TagKeys                  []string
+	TagKeys                  []string `wire:"TagKeys.member"`
 }
 
 // UntagPolicyRequest is the structure of that name in the model.
 type UntagPolicyRequest struct {
 	PolicyArn *string
-	TagKeys   []string
+	TagKeys   []string `wire:"TagKeys.member"`
 }
 
 // UntagRoleRequest is the structure of that name in the model.
 type UntagRoleRequest struct {
 	RoleName *string
-	TagKeys  []string
+	TagKeys  []string `wire:"TagKeys.member"`
 }
 
 // UntagUserRequest is the structure of that name in the model.
 type UntagUserRequest struct {
 	UserName *string
-	TagKeys  []string
+	TagKeys  []string `wire:"TagKeys.member"`
 }
 
 // UpdateAccessKeyRequest is the structure of that name in the model.
@@ -1404,7 +1404,7 @@ type UpdateLoginProfileRequest struct {
 // UpdateOpenIDConnectProviderThumbprintRequest is the structure of that name in the model.
 type UpdateOpenIDConnectProviderThumbprintRequest struct {
 	OpenIDConnectProviderArn *string
-	ThumbprintList           []string
+	ThumbprintList           []string `wire:"ThumbprintList.member"`
 }
 
 // UpdateRoleDescriptionRequest is the structure of that name in the model.

@@ -13,6 +13,15 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*SendSSHPublicKeyRequest) Operation() (*protocol.Service, string, *SendSSHPublicKeyResponse) {
+	return Service, "SendSSHPublicKey", new(SendSSHPublicKeyResponse)
+}
+func (*SendSerialConsoleSSHPublicKeyRequest) Operation() (*protocol.Service, string, *SendSerialConsoleSSHPublicKeyResponse) {
+	return Service, "SendSerialConsoleSSHPublicKey", new(SendSerialConsoleSSHPublicKeyResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"SendSSHPublicKey",

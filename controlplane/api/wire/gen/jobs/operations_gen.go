@@ -13,6 +13,33 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*PlanRollbackRequest) Operation() (*protocol.Service, string, *PlanRollbackResponse) {
+	return Service, "PlanRollback", new(PlanRollbackResponse)
+}
+func (*StartRollbackRequest) Operation() (*protocol.Service, string, *StartRollbackResponse) {
+	return Service, "StartRollback", new(StartRollbackResponse)
+}
+func (*PlanCloneRequest) Operation() (*protocol.Service, string, *PlanCloneResponse) {
+	return Service, "PlanClone", new(PlanCloneResponse)
+}
+func (*StartCloneRequest) Operation() (*protocol.Service, string, *StartCloneResponse) {
+	return Service, "StartClone", new(StartCloneResponse)
+}
+func (*ListJobsRequest) Operation() (*protocol.Service, string, *ListJobsResponse) {
+	return Service, "ListJobs", new(ListJobsResponse)
+}
+func (*GetJobRequest) Operation() (*protocol.Service, string, *GetJobResponse) {
+	return Service, "GetJob", new(GetJobResponse)
+}
+func (*CancelJobRequest) Operation() (*protocol.Service, string, *CancelJobResponse) {
+	return Service, "CancelJob", new(CancelJobResponse)
+}
+func (*DeleteJobRequest) Operation() (*protocol.Service, string, *DeleteJobResponse) {
+	return Service, "DeleteJob", new(DeleteJobResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CancelJob",

@@ -13,6 +13,111 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateKeyRequest) Operation() (*protocol.Service, string, *CreateKeyResponse) {
+	return Service, "CreateKey", new(CreateKeyResponse)
+}
+func (*DescribeKeyRequest) Operation() (*protocol.Service, string, *DescribeKeyResponse) {
+	return Service, "DescribeKey", new(DescribeKeyResponse)
+}
+func (*ListKeysRequest) Operation() (*protocol.Service, string, *ListKeysResponse) {
+	return Service, "ListKeys", new(ListKeysResponse)
+}
+func (*CreateAliasRequest) Operation() (*protocol.Service, string, *CreateAliasResult) {
+	return Service, "CreateAlias", new(CreateAliasResult)
+}
+func (*UpdateAliasRequest) Operation() (*protocol.Service, string, *UpdateAliasResult) {
+	return Service, "UpdateAlias", new(UpdateAliasResult)
+}
+func (*DeleteAliasRequest) Operation() (*protocol.Service, string, *DeleteAliasResult) {
+	return Service, "DeleteAlias", new(DeleteAliasResult)
+}
+func (*ListAliasesRequest) Operation() (*protocol.Service, string, *ListAliasesResponse) {
+	return Service, "ListAliases", new(ListAliasesResponse)
+}
+func (*EnableKeyRequest) Operation() (*protocol.Service, string, *EnableKeyResult) {
+	return Service, "EnableKey", new(EnableKeyResult)
+}
+func (*DisableKeyRequest) Operation() (*protocol.Service, string, *DisableKeyResult) {
+	return Service, "DisableKey", new(DisableKeyResult)
+}
+func (*ScheduleKeyDeletionRequest) Operation() (*protocol.Service, string, *ScheduleKeyDeletionResponse) {
+	return Service, "ScheduleKeyDeletion", new(ScheduleKeyDeletionResponse)
+}
+func (*CancelKeyDeletionRequest) Operation() (*protocol.Service, string, *CancelKeyDeletionResponse) {
+	return Service, "CancelKeyDeletion", new(CancelKeyDeletionResponse)
+}
+func (*EnableKeyRotationRequest) Operation() (*protocol.Service, string, *EnableKeyRotationResult) {
+	return Service, "EnableKeyRotation", new(EnableKeyRotationResult)
+}
+func (*DisableKeyRotationRequest) Operation() (*protocol.Service, string, *DisableKeyRotationResult) {
+	return Service, "DisableKeyRotation", new(DisableKeyRotationResult)
+}
+func (*GetKeyRotationStatusRequest) Operation() (*protocol.Service, string, *GetKeyRotationStatusResponse) {
+	return Service, "GetKeyRotationStatus", new(GetKeyRotationStatusResponse)
+}
+func (*RotateKeyOnDemandRequest) Operation() (*protocol.Service, string, *RotateKeyOnDemandResponse) {
+	return Service, "RotateKeyOnDemand", new(RotateKeyOnDemandResponse)
+}
+func (*ListKeyRotationsRequest) Operation() (*protocol.Service, string, *ListKeyRotationsResponse) {
+	return Service, "ListKeyRotations", new(ListKeyRotationsResponse)
+}
+func (*EncryptRequest) Operation() (*protocol.Service, string, *EncryptResponse) {
+	return Service, "Encrypt", new(EncryptResponse)
+}
+func (*DecryptRequest) Operation() (*protocol.Service, string, *DecryptResponse) {
+	return Service, "Decrypt", new(DecryptResponse)
+}
+func (*ReEncryptRequest) Operation() (*protocol.Service, string, *ReEncryptResponse) {
+	return Service, "ReEncrypt", new(ReEncryptResponse)
+}
+func (*GenerateDataKeyRequest) Operation() (*protocol.Service, string, *GenerateDataKeyResponse) {
+	return Service, "GenerateDataKey", new(GenerateDataKeyResponse)
+}
+func (*GenerateDataKeyWithoutPlaintextRequest) Operation() (*protocol.Service, string, *GenerateDataKeyWithoutPlaintextResponse) {
+	return Service, "GenerateDataKeyWithoutPlaintext", new(GenerateDataKeyWithoutPlaintextResponse)
+}
+func (*GenerateRandomRequest) Operation() (*protocol.Service, string, *GenerateRandomResponse) {
+	return Service, "GenerateRandom", new(GenerateRandomResponse)
+}
+func (*PutKeyPolicyRequest) Operation() (*protocol.Service, string, *PutKeyPolicyResult) {
+	return Service, "PutKeyPolicy", new(PutKeyPolicyResult)
+}
+func (*GetKeyPolicyRequest) Operation() (*protocol.Service, string, *GetKeyPolicyResponse) {
+	return Service, "GetKeyPolicy", new(GetKeyPolicyResponse)
+}
+func (*ListKeyPoliciesRequest) Operation() (*protocol.Service, string, *ListKeyPoliciesResponse) {
+	return Service, "ListKeyPolicies", new(ListKeyPoliciesResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResult) {
+	return Service, "TagResource", new(TagResourceResult)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResult) {
+	return Service, "UntagResource", new(UntagResourceResult)
+}
+func (*ListResourceTagsRequest) Operation() (*protocol.Service, string, *ListResourceTagsResponse) {
+	return Service, "ListResourceTags", new(ListResourceTagsResponse)
+}
+func (*UpdateKeyDescriptionRequest) Operation() (*protocol.Service, string, *UpdateKeyDescriptionResult) {
+	return Service, "UpdateKeyDescription", new(UpdateKeyDescriptionResult)
+}
+func (*CreateGrantRequest) Operation() (*protocol.Service, string, *CreateGrantResponse) {
+	return Service, "CreateGrant", new(CreateGrantResponse)
+}
+func (*ListGrantsRequest) Operation() (*protocol.Service, string, *ListGrantsResponse) {
+	return Service, "ListGrants", new(ListGrantsResponse)
+}
+func (*RevokeGrantRequest) Operation() (*protocol.Service, string, *RevokeGrantResult) {
+	return Service, "RevokeGrant", new(RevokeGrantResult)
+}
+func (*RetireGrantRequest) Operation() (*protocol.Service, string, *RetireGrantResult) {
+	return Service, "RetireGrant", new(RetireGrantResult)
+}
+func (*ListRetirableGrantsRequest) Operation() (*protocol.Service, string, *ListGrantsResponse) {
+	return Service, "ListRetirableGrants", new(ListGrantsResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CancelKeyDeletion",

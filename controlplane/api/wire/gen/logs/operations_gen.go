@@ -16,6 +16,99 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateLogGroupRequest) Operation() (*protocol.Service, string, *CreateLogGroupResult) {
+	return Service, "CreateLogGroup", new(CreateLogGroupResult)
+}
+func (*DescribeLogGroupsRequest) Operation() (*protocol.Service, string, *DescribeLogGroupsResponse) {
+	return Service, "DescribeLogGroups", new(DescribeLogGroupsResponse)
+}
+func (*DeleteLogGroupRequest) Operation() (*protocol.Service, string, *DeleteLogGroupResult) {
+	return Service, "DeleteLogGroup", new(DeleteLogGroupResult)
+}
+func (*PutRetentionPolicyRequest) Operation() (*protocol.Service, string, *PutRetentionPolicyResult) {
+	return Service, "PutRetentionPolicy", new(PutRetentionPolicyResult)
+}
+func (*DeleteRetentionPolicyRequest) Operation() (*protocol.Service, string, *DeleteRetentionPolicyResult) {
+	return Service, "DeleteRetentionPolicy", new(DeleteRetentionPolicyResult)
+}
+func (*CreateLogStreamRequest) Operation() (*protocol.Service, string, *CreateLogStreamResult) {
+	return Service, "CreateLogStream", new(CreateLogStreamResult)
+}
+func (*DescribeLogStreamsRequest) Operation() (*protocol.Service, string, *DescribeLogStreamsResponse) {
+	return Service, "DescribeLogStreams", new(DescribeLogStreamsResponse)
+}
+func (*DeleteLogStreamRequest) Operation() (*protocol.Service, string, *DeleteLogStreamResult) {
+	return Service, "DeleteLogStream", new(DeleteLogStreamResult)
+}
+func (*PutLogEventsRequest) Operation() (*protocol.Service, string, *PutLogEventsResponse) {
+	return Service, "PutLogEvents", new(PutLogEventsResponse)
+}
+func (*GetLogEventsRequest) Operation() (*protocol.Service, string, *GetLogEventsResponse) {
+	return Service, "GetLogEvents", new(GetLogEventsResponse)
+}
+func (*FilterLogEventsRequest) Operation() (*protocol.Service, string, *FilterLogEventsResponse) {
+	return Service, "FilterLogEvents", new(FilterLogEventsResponse)
+}
+func (*PutMetricFilterRequest) Operation() (*protocol.Service, string, *PutMetricFilterResult) {
+	return Service, "PutMetricFilter", new(PutMetricFilterResult)
+}
+func (*DescribeMetricFiltersRequest) Operation() (*protocol.Service, string, *DescribeMetricFiltersResponse) {
+	return Service, "DescribeMetricFilters", new(DescribeMetricFiltersResponse)
+}
+func (*DeleteMetricFilterRequest) Operation() (*protocol.Service, string, *DeleteMetricFilterResult) {
+	return Service, "DeleteMetricFilter", new(DeleteMetricFilterResult)
+}
+func (*TestMetricFilterRequest) Operation() (*protocol.Service, string, *TestMetricFilterResponse) {
+	return Service, "TestMetricFilter", new(TestMetricFilterResponse)
+}
+func (*PutSubscriptionFilterRequest) Operation() (*protocol.Service, string, *PutSubscriptionFilterResult) {
+	return Service, "PutSubscriptionFilter", new(PutSubscriptionFilterResult)
+}
+func (*DescribeSubscriptionFiltersRequest) Operation() (*protocol.Service, string, *DescribeSubscriptionFiltersResponse) {
+	return Service, "DescribeSubscriptionFilters", new(DescribeSubscriptionFiltersResponse)
+}
+func (*DeleteSubscriptionFilterRequest) Operation() (*protocol.Service, string, *DeleteSubscriptionFilterResult) {
+	return Service, "DeleteSubscriptionFilter", new(DeleteSubscriptionFilterResult)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResult) {
+	return Service, "TagResource", new(TagResourceResult)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResult) {
+	return Service, "UntagResource", new(UntagResourceResult)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+func (*TagLogGroupRequest) Operation() (*protocol.Service, string, *TagLogGroupResult) {
+	return Service, "TagLogGroup", new(TagLogGroupResult)
+}
+func (*UntagLogGroupRequest) Operation() (*protocol.Service, string, *UntagLogGroupResult) {
+	return Service, "UntagLogGroup", new(UntagLogGroupResult)
+}
+func (*ListTagsLogGroupRequest) Operation() (*protocol.Service, string, *ListTagsLogGroupResponse) {
+	return Service, "ListTagsLogGroup", new(ListTagsLogGroupResponse)
+}
+func (*AssociateKmsKeyRequest) Operation() (*protocol.Service, string, *AssociateKmsKeyResult) {
+	return Service, "AssociateKmsKey", new(AssociateKmsKeyResult)
+}
+func (*DisassociateKmsKeyRequest) Operation() (*protocol.Service, string, *DisassociateKmsKeyResult) {
+	return Service, "DisassociateKmsKey", new(DisassociateKmsKeyResult)
+}
+func (*PutLogGroupDeletionProtectionRequest) Operation() (*protocol.Service, string, *PutLogGroupDeletionProtectionResult) {
+	return Service, "PutLogGroupDeletionProtection", new(PutLogGroupDeletionProtectionResult)
+}
+func (*PutQueryDefinitionRequest) Operation() (*protocol.Service, string, *PutQueryDefinitionResponse) {
+	return Service, "PutQueryDefinition", new(PutQueryDefinitionResponse)
+}
+func (*DescribeQueryDefinitionsRequest) Operation() (*protocol.Service, string, *DescribeQueryDefinitionsResponse) {
+	return Service, "DescribeQueryDefinitions", new(DescribeQueryDefinitionsResponse)
+}
+func (*DeleteQueryDefinitionRequest) Operation() (*protocol.Service, string, *DeleteQueryDefinitionResponse) {
+	return Service, "DeleteQueryDefinition", new(DeleteQueryDefinitionResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AssociateKmsKey",

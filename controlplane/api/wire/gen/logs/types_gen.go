@@ -5,440 +5,440 @@ package logs
 
 // AssociateKmsKeyRequest is the structure of that name in the model.
 type AssociateKmsKeyRequest struct {
-	LogGroupName       *string
-	KmsKeyId           *string
-	ResourceIdentifier *string
+	LogGroupName       *string `wire:"logGroupName"`
+	KmsKeyId           *string `wire:"kmsKeyId"`
+	ResourceIdentifier *string `wire:"resourceIdentifier"`
 }
 
 // CreateLogGroupRequest is the structure of that name in the model.
 type CreateLogGroupRequest struct {
-	LogGroupName              *string
-	KmsKeyId                  *string
-	Tags                      map[string]string
-	LogGroupClass             *string
-	DeletionProtectionEnabled *bool
+	LogGroupName              *string           `wire:"logGroupName"`
+	KmsKeyId                  *string           `wire:"kmsKeyId"`
+	Tags                      map[string]string `wire:"tags"`
+	LogGroupClass             *string           `wire:"logGroupClass"`
+	DeletionProtectionEnabled *bool             `wire:"deletionProtectionEnabled"`
 }
 
 // CreateLogStreamRequest is the structure of that name in the model.
 type CreateLogStreamRequest struct {
-	LogGroupName  *string
-	LogStreamName *string
+	LogGroupName  *string `wire:"logGroupName"`
+	LogStreamName *string `wire:"logStreamName"`
 }
 
 // DeleteLogGroupRequest is the structure of that name in the model.
 type DeleteLogGroupRequest struct {
-	LogGroupName *string
+	LogGroupName *string `wire:"logGroupName"`
 }
 
 // DeleteLogStreamRequest is the structure of that name in the model.
 type DeleteLogStreamRequest struct {
-	LogGroupName  *string
-	LogStreamName *string
+	LogGroupName  *string `wire:"logGroupName"`
+	LogStreamName *string `wire:"logStreamName"`
 }
 
 // DeleteMetricFilterRequest is the structure of that name in the model.
 type DeleteMetricFilterRequest struct {
-	LogGroupName *string
-	FilterName   *string
+	LogGroupName *string `wire:"logGroupName"`
+	FilterName   *string `wire:"filterName"`
 }
 
 // DeleteQueryDefinitionRequest is the structure of that name in the model.
 type DeleteQueryDefinitionRequest struct {
-	QueryDefinitionId *string
+	QueryDefinitionId *string `wire:"queryDefinitionId"`
 }
 
 // DeleteQueryDefinitionResponse is the structure of that name in the model.
 type DeleteQueryDefinitionResponse struct {
-	Success *bool
+	Success *bool `wire:"success"`
 }
 
 // DeleteRetentionPolicyRequest is the structure of that name in the model.
 type DeleteRetentionPolicyRequest struct {
-	LogGroupName *string
+	LogGroupName *string `wire:"logGroupName"`
 }
 
 // DeleteSubscriptionFilterRequest is the structure of that name in the model.
 type DeleteSubscriptionFilterRequest struct {
-	LogGroupName *string
-	FilterName   *string
+	LogGroupName *string `wire:"logGroupName"`
+	FilterName   *string `wire:"filterName"`
 }
 
 // DescribeLogGroupsRequest is the structure of that name in the model.
 type DescribeLogGroupsRequest struct {
-	LogGroupNamePrefix    *string
-	LogGroupNamePattern   *string
-	NextToken             *string
-	Limit                 *int64
-	IncludeLinkedAccounts *bool
-	LogGroupClass         *string
-	LogGroupIdentifiers   []string
+	LogGroupNamePrefix    *string  `wire:"logGroupNamePrefix"`
+	LogGroupNamePattern   *string  `wire:"logGroupNamePattern"`
+	NextToken             *string  `wire:"nextToken"`
+	Limit                 *int64   `wire:"limit"`
+	IncludeLinkedAccounts *bool    `wire:"includeLinkedAccounts"`
+	LogGroupClass         *string  `wire:"logGroupClass"`
+	LogGroupIdentifiers   []string `wire:"logGroupIdentifiers"`
 }
 
 // DescribeLogGroupsResponse is the structure of that name in the model.
 type DescribeLogGroupsResponse struct {
-	LogGroups []*LogGroup
-	NextToken *string
+	LogGroups []*LogGroup `wire:"logGroups"`
+	NextToken *string     `wire:"nextToken"`
 }
 
 // DescribeLogStreamsRequest is the structure of that name in the model.
 type DescribeLogStreamsRequest struct {
-	LogGroupName        *string
-	LogGroupIdentifier  *string
-	LogStreamNamePrefix *string
-	OrderBy             *string
-	Descending          *bool
-	NextToken           *string
-	Limit               *int64
+	LogGroupName        *string `wire:"logGroupName"`
+	LogGroupIdentifier  *string `wire:"logGroupIdentifier"`
+	LogStreamNamePrefix *string `wire:"logStreamNamePrefix"`
+	OrderBy             *string `wire:"orderBy"`
+	Descending          *bool   `wire:"descending"`
+	NextToken           *string `wire:"nextToken"`
+	Limit               *int64  `wire:"limit"`
 }
 
 // DescribeLogStreamsResponse is the structure of that name in the model.
 type DescribeLogStreamsResponse struct {
-	LogStreams []*LogStream
-	NextToken  *string
+	LogStreams []*LogStream `wire:"logStreams"`
+	NextToken  *string      `wire:"nextToken"`
 }
 
 // DescribeMetricFiltersRequest is the structure of that name in the model.
 type DescribeMetricFiltersRequest struct {
-	LogGroupName     *string
-	FilterNamePrefix *string
-	NextToken        *string
-	Limit            *int64
-	MetricName       *string
-	MetricNamespace  *string
+	LogGroupName     *string `wire:"logGroupName"`
+	FilterNamePrefix *string `wire:"filterNamePrefix"`
+	NextToken        *string `wire:"nextToken"`
+	Limit            *int64  `wire:"limit"`
+	MetricName       *string `wire:"metricName"`
+	MetricNamespace  *string `wire:"metricNamespace"`
 }
 
 // DescribeMetricFiltersResponse is the structure of that name in the model.
 type DescribeMetricFiltersResponse struct {
-	MetricFilters []*MetricFilter
-	NextToken     *string
+	MetricFilters []*MetricFilter `wire:"metricFilters"`
+	NextToken     *string         `wire:"nextToken"`
 }
 
 // DescribeQueryDefinitionsRequest is the structure of that name in the model.
 type DescribeQueryDefinitionsRequest struct {
-	QueryLanguage             *string
-	QueryDefinitionNamePrefix *string
-	MaxResults                *int64
-	NextToken                 *string
+	QueryLanguage             *string `wire:"queryLanguage"`
+	QueryDefinitionNamePrefix *string `wire:"queryDefinitionNamePrefix"`
+	MaxResults                *int64  `wire:"maxResults"`
+	NextToken                 *string `wire:"nextToken"`
 }
 
 // DescribeQueryDefinitionsResponse is the structure of that name in the model.
 type DescribeQueryDefinitionsResponse struct {
-	QueryDefinitions []*QueryDefinition
-	NextToken        *string
+	QueryDefinitions []*QueryDefinition `wire:"queryDefinitions"`
+	NextToken        *string            `wire:"nextToken"`
 }
 
 // DescribeSubscriptionFiltersRequest is the structure of that name in the model.
 type DescribeSubscriptionFiltersRequest struct {
-	LogGroupName     *string
-	FilterNamePrefix *string
-	NextToken        *string
-	Limit            *int64
+	LogGroupName     *string `wire:"logGroupName"`
+	FilterNamePrefix *string `wire:"filterNamePrefix"`
+	NextToken        *string `wire:"nextToken"`
+	Limit            *int64  `wire:"limit"`
 }
 
 // DescribeSubscriptionFiltersResponse is the structure of that name in the model.
 type DescribeSubscriptionFiltersResponse struct {
-	SubscriptionFilters []*SubscriptionFilter
-	NextToken           *string
+	SubscriptionFilters []*SubscriptionFilter `wire:"subscriptionFilters"`
+	NextToken           *string               `wire:"nextToken"`
 }
 
 // DisassociateKmsKeyRequest is the structure of that name in the model.
 type DisassociateKmsKeyRequest struct {
-	LogGroupName       *string
-	ResourceIdentifier *string
+	LogGroupName       *string `wire:"logGroupName"`
+	ResourceIdentifier *string `wire:"resourceIdentifier"`
 }
 
 // Entity is the structure of that name in the model.
 type Entity struct {
-	KeyAttributes map[string]string
-	Attributes    map[string]string
+	KeyAttributes map[string]string `wire:"keyAttributes"`
+	Attributes    map[string]string `wire:"attributes"`
 }
 
 // FilterLogEventsRequest is the structure of that name in the model.
 type FilterLogEventsRequest struct {
-	LogGroupName        *string
-	LogGroupIdentifier  *string
-	LogStreamNames      []string
-	LogStreamNamePrefix *string
-	StartTime           *int64
-	EndTime             *int64
-	FilterPattern       *string
-	NextToken           *string
-	Limit               *int64
-	Interleaved         *bool
-	Unmask              *bool
+	LogGroupName        *string  `wire:"logGroupName"`
+	LogGroupIdentifier  *string  `wire:"logGroupIdentifier"`
+	LogStreamNames      []string `wire:"logStreamNames"`
+	LogStreamNamePrefix *string  `wire:"logStreamNamePrefix"`
+	StartTime           *int64   `wire:"startTime"`
+	EndTime             *int64   `wire:"endTime"`
+	FilterPattern       *string  `wire:"filterPattern"`
+	NextToken           *string  `wire:"nextToken"`
+	Limit               *int64   `wire:"limit"`
+	Interleaved         *bool    `wire:"interleaved"`
+	Unmask              *bool    `wire:"unmask"`
 }
 
 // FilterLogEventsResponse is the structure of that name in the model.
 type FilterLogEventsResponse struct {
-	Events             []*FilteredLogEvent
-	SearchedLogStreams []*SearchedLogStream
-	NextToken          *string
+	Events             []*FilteredLogEvent  `wire:"events"`
+	SearchedLogStreams []*SearchedLogStream `wire:"searchedLogStreams"`
+	NextToken          *string              `wire:"nextToken"`
 }
 
 // FilteredLogEvent is the structure of that name in the model.
 type FilteredLogEvent struct {
-	LogStreamName *string
-	Timestamp     *int64
-	Message       *string
-	IngestionTime *int64
-	EventId       *string
+	LogStreamName *string `wire:"logStreamName"`
+	Timestamp     *int64  `wire:"timestamp"`
+	Message       *string `wire:"message"`
+	IngestionTime *int64  `wire:"ingestionTime"`
+	EventId       *string `wire:"eventId"`
 }
 
 // GetLogEventsRequest is the structure of that name in the model.
 type GetLogEventsRequest struct {
-	LogGroupName       *string
-	LogGroupIdentifier *string
-	LogStreamName      *string
-	StartTime          *int64
-	EndTime            *int64
-	NextToken          *string
-	Limit              *int64
-	StartFromHead      *bool
-	Unmask             *bool
+	LogGroupName       *string `wire:"logGroupName"`
+	LogGroupIdentifier *string `wire:"logGroupIdentifier"`
+	LogStreamName      *string `wire:"logStreamName"`
+	StartTime          *int64  `wire:"startTime"`
+	EndTime            *int64  `wire:"endTime"`
+	NextToken          *string `wire:"nextToken"`
+	Limit              *int64  `wire:"limit"`
+	StartFromHead      *bool   `wire:"startFromHead"`
+	Unmask             *bool   `wire:"unmask"`
 }
 
 // GetLogEventsResponse is the structure of that name in the model.
 type GetLogEventsResponse struct {
-	Events            []*OutputLogEvent
-	NextForwardToken  *string
-	NextBackwardToken *string
+	Events            []*OutputLogEvent `wire:"events"`
+	NextForwardToken  *string           `wire:"nextForwardToken"`
+	NextBackwardToken *string           `wire:"nextBackwardToken"`
 }
 
 // InputLogEvent is the structure of that name in the model.
 type InputLogEvent struct {
-	Timestamp *int64
-	Message   *string
+	Timestamp *int64  `wire:"timestamp"`
+	Message   *string `wire:"message"`
 }
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
 type ListTagsForResourceResponse struct {
-	Tags map[string]string
+	Tags map[string]string `wire:"tags"`
 }
 
 // ListTagsLogGroupRequest is the structure of that name in the model.
 type ListTagsLogGroupRequest struct {
-	LogGroupName *string
+	LogGroupName *string `wire:"logGroupName"`
 }
 
 // ListTagsLogGroupResponse is the structure of that name in the model.
 type ListTagsLogGroupResponse struct {
-	Tags map[string]string
+	Tags map[string]string `wire:"tags"`
 }
 
 // LogGroup is the structure of that name in the model.
 type LogGroup struct {
-	LogGroupName                     *string
-	CreationTime                     *int64
-	RetentionInDays                  *int64
-	MetricFilterCount                *int64
-	Arn                              *string
-	StoredBytes                      *int64
-	KmsKeyId                         *string
-	DataProtectionStatus             *string
-	InheritedProperties              []string
-	LogGroupClass                    *string
-	LogGroupArn                      *string
-	DeletionProtectionEnabled        *bool
-	BearerTokenAuthenticationEnabled *bool
+	LogGroupName                     *string  `wire:"logGroupName"`
+	CreationTime                     *int64   `wire:"creationTime"`
+	RetentionInDays                  *int64   `wire:"retentionInDays"`
+	MetricFilterCount                *int64   `wire:"metricFilterCount"`
+	Arn                              *string  `wire:"arn"`
+	StoredBytes                      *int64   `wire:"storedBytes"`
+	KmsKeyId                         *string  `wire:"kmsKeyId"`
+	DataProtectionStatus             *string  `wire:"dataProtectionStatus"`
+	InheritedProperties              []string `wire:"inheritedProperties"`
+	LogGroupClass                    *string  `wire:"logGroupClass"`
+	LogGroupArn                      *string  `wire:"logGroupArn"`
+	DeletionProtectionEnabled        *bool    `wire:"deletionProtectionEnabled"`
+	BearerTokenAuthenticationEnabled *bool    `wire:"bearerTokenAuthenticationEnabled"`
 }
 
 // LogStream is the structure of that name in the model.
 type LogStream struct {
-	LogStreamName       *string
-	CreationTime        *int64
-	FirstEventTimestamp *int64
-	LastEventTimestamp  *int64
-	LastIngestionTime   *int64
-	UploadSequenceToken *string
-	Arn                 *string
-	StoredBytes         *int64
+	LogStreamName       *string `wire:"logStreamName"`
+	CreationTime        *int64  `wire:"creationTime"`
+	FirstEventTimestamp *int64  `wire:"firstEventTimestamp"`
+	LastEventTimestamp  *int64  `wire:"lastEventTimestamp"`
+	LastIngestionTime   *int64  `wire:"lastIngestionTime"`
+	UploadSequenceToken *string `wire:"uploadSequenceToken"`
+	Arn                 *string `wire:"arn"`
+	StoredBytes         *int64  `wire:"storedBytes"`
 }
 
 // MetricFilter is the structure of that name in the model.
 type MetricFilter struct {
-	FilterName                *string
-	FilterPattern             *string
-	MetricTransformations     []*MetricTransformation
-	CreationTime              *int64
-	LogGroupName              *string
-	ApplyOnTransformedLogs    *bool
-	FieldSelectionCriteria    *string
-	EmitSystemFieldDimensions []string
+	FilterName                *string                 `wire:"filterName"`
+	FilterPattern             *string                 `wire:"filterPattern"`
+	MetricTransformations     []*MetricTransformation `wire:"metricTransformations"`
+	CreationTime              *int64                  `wire:"creationTime"`
+	LogGroupName              *string                 `wire:"logGroupName"`
+	ApplyOnTransformedLogs    *bool                   `wire:"applyOnTransformedLogs"`
+	FieldSelectionCriteria    *string                 `wire:"fieldSelectionCriteria"`
+	EmitSystemFieldDimensions []string                `wire:"emitSystemFieldDimensions"`
 }
 
 // MetricFilterMatchRecord is the structure of that name in the model.
 type MetricFilterMatchRecord struct {
-	EventNumber     *int64
-	EventMessage    *string
-	ExtractedValues map[string]string
+	EventNumber     *int64            `wire:"eventNumber"`
+	EventMessage    *string           `wire:"eventMessage"`
+	ExtractedValues map[string]string `wire:"extractedValues"`
 }
 
 // MetricTransformation is the structure of that name in the model.
 type MetricTransformation struct {
-	MetricName      *string
-	MetricNamespace *string
-	MetricValue     *string
-	DefaultValue    *float64
-	Dimensions      map[string]string
-	Unit            *string
+	MetricName      *string           `wire:"metricName"`
+	MetricNamespace *string           `wire:"metricNamespace"`
+	MetricValue     *string           `wire:"metricValue"`
+	DefaultValue    *float64          `wire:"defaultValue"`
+	Dimensions      map[string]string `wire:"dimensions"`
+	Unit            *string           `wire:"unit"`
 }
 
 // OutputLogEvent is the structure of that name in the model.
 type OutputLogEvent struct {
-	Timestamp     *int64
-	Message       *string
-	IngestionTime *int64
+	Timestamp     *int64  `wire:"timestamp"`
+	Message       *string `wire:"message"`
+	IngestionTime *int64  `wire:"ingestionTime"`
 }
 
 // PutLogEventsRequest is the structure of that name in the model.
 type PutLogEventsRequest struct {
-	LogGroupName  *string
-	LogStreamName *string
-	LogEvents     []*InputLogEvent
-	SequenceToken *string
-	Entity        *Entity
+	LogGroupName  *string          `wire:"logGroupName"`
+	LogStreamName *string          `wire:"logStreamName"`
+	LogEvents     []*InputLogEvent `wire:"logEvents"`
+	SequenceToken *string          `wire:"sequenceToken"`
+	Entity        *Entity          `wire:"entity"`
 }
 
 // PutLogEventsResponse is the structure of that name in the model.
 type PutLogEventsResponse struct {
-	NextSequenceToken     *string
-	RejectedLogEventsInfo *RejectedLogEventsInfo
-	RejectedEntityInfo    *RejectedEntityInfo
+	NextSequenceToken     *string                `wire:"nextSequenceToken"`
+	RejectedLogEventsInfo *RejectedLogEventsInfo `wire:"rejectedLogEventsInfo"`
+	RejectedEntityInfo    *RejectedEntityInfo    `wire:"rejectedEntityInfo"`
 }
 
 // PutLogGroupDeletionProtectionRequest is the structure of that name in the model.
 type PutLogGroupDeletionProtectionRequest struct {
-	LogGroupIdentifier        *string
-	DeletionProtectionEnabled *bool
+	LogGroupIdentifier        *string `wire:"logGroupIdentifier"`
+	DeletionProtectionEnabled *bool   `wire:"deletionProtectionEnabled"`
 }
 
 // PutMetricFilterRequest is the structure of that name in the model.
 type PutMetricFilterRequest struct {
-	LogGroupName          *string
-	FilterName            *string
-	FilterPattern         *string
-	MetricTransformations []*MetricTransformation
+	LogGroupName          *string                 `wire:"logGroupName"`
+	FilterName            *string                 `wire:"filterName"`
+	FilterPattern         *string                 `wire:"filterPattern"`
+	MetricTransformations []*MetricTransformation `wire:"metricTransformations"`
 }
 
 // PutQueryDefinitionRequest is the structure of that name in the model.
 type PutQueryDefinitionRequest struct {
-	QueryLanguage     *string
-	Name              *string
-	QueryDefinitionId *string
-	LogGroupNames     []string
-	QueryString       *string
-	ClientToken       *string
+	QueryLanguage     *string  `wire:"queryLanguage"`
+	Name              *string  `wire:"name"`
+	QueryDefinitionId *string  `wire:"queryDefinitionId"`
+	LogGroupNames     []string `wire:"logGroupNames"`
+	QueryString       *string  `wire:"queryString"`
+	ClientToken       *string  `wire:"clientToken"`
 }
 
 // PutQueryDefinitionResponse is the structure of that name in the model.
 type PutQueryDefinitionResponse struct {
-	QueryDefinitionId *string
+	QueryDefinitionId *string `wire:"queryDefinitionId"`
 }
 
 // PutRetentionPolicyRequest is the structure of that name in the model.
 type PutRetentionPolicyRequest struct {
-	LogGroupName    *string
-	RetentionInDays *int64
+	LogGroupName    *string `wire:"logGroupName"`
+	RetentionInDays *int64  `wire:"retentionInDays"`
 }
 
 // PutSubscriptionFilterRequest is the structure of that name in the model.
 type PutSubscriptionFilterRequest struct {
-	LogGroupName   *string
-	FilterName     *string
-	FilterPattern  *string
-	DestinationArn *string
-	RoleArn        *string
-	Distribution   *string
+	LogGroupName   *string `wire:"logGroupName"`
+	FilterName     *string `wire:"filterName"`
+	FilterPattern  *string `wire:"filterPattern"`
+	DestinationArn *string `wire:"destinationArn"`
+	RoleArn        *string `wire:"roleArn"`
+	Distribution   *string `wire:"distribution"`
 }
 
 // QueryDefinition is the structure of that name in the model.
 type QueryDefinition struct {
-	QueryLanguage     *string
-	QueryDefinitionId *string
-	Name              *string
-	QueryString       *string
-	LastModified      *int64
-	LogGroupNames     []string
-	Parameters        []*QueryParameter
+	QueryLanguage     *string           `wire:"queryLanguage"`
+	QueryDefinitionId *string           `wire:"queryDefinitionId"`
+	Name              *string           `wire:"name"`
+	QueryString       *string           `wire:"queryString"`
+	LastModified      *int64            `wire:"lastModified"`
+	LogGroupNames     []string          `wire:"logGroupNames"`
+	Parameters        []*QueryParameter `wire:"parameters"`
 }
 
 // QueryParameter is the structure of that name in the model.
 type QueryParameter struct {
-	Name         *string
-	DefaultValue *string
-	Description  *string
+	Name         *string `wire:"name"`
+	DefaultValue *string `wire:"defaultValue"`
+	Description  *string `wire:"description"`
 }
 
 // RejectedEntityInfo is the structure of that name in the model.
 type RejectedEntityInfo struct {
-	ErrorType *string
+	ErrorType *string `wire:"errorType"`
 }
 
 // RejectedLogEventsInfo is the structure of that name in the model.
 type RejectedLogEventsInfo struct {
-	TooNewLogEventStartIndex *int64
-	TooOldLogEventEndIndex   *int64
-	ExpiredLogEventEndIndex  *int64
+	TooNewLogEventStartIndex *int64 `wire:"tooNewLogEventStartIndex"`
+	TooOldLogEventEndIndex   *int64 `wire:"tooOldLogEventEndIndex"`
+	ExpiredLogEventEndIndex  *int64 `wire:"expiredLogEventEndIndex"`
 }
 
 // SearchedLogStream is the structure of that name in the model.
 type SearchedLogStream struct {
-	LogStreamName      *string
-	SearchedCompletely *bool
+	LogStreamName      *string `wire:"logStreamName"`
+	SearchedCompletely *bool   `wire:"searchedCompletely"`
 }
 
 // SubscriptionFilter is the structure of that name in the model.
 type SubscriptionFilter struct {
-	FilterName             *string
-	LogGroupName           *string
-	FilterPattern          *string
-	DestinationArn         *string
-	RoleArn                *string
-	Distribution           *string
-	ApplyOnTransformedLogs *bool
-	CreationTime           *int64
-	FieldSelectionCriteria *string
-	EmitSystemFields       []string
+	FilterName             *string  `wire:"filterName"`
+	LogGroupName           *string  `wire:"logGroupName"`
+	FilterPattern          *string  `wire:"filterPattern"`
+	DestinationArn         *string  `wire:"destinationArn"`
+	RoleArn                *string  `wire:"roleArn"`
+	Distribution           *string  `wire:"distribution"`
+	ApplyOnTransformedLogs *bool    `wire:"applyOnTransformedLogs"`
+	CreationTime           *int64   `wire:"creationTime"`
+	FieldSelectionCriteria *string  `wire:"fieldSelectionCriteria"`
+	EmitSystemFields       []string `wire:"emitSystemFields"`
 }
 
 // TagLogGroupRequest is the structure of that name in the model.
 type TagLogGroupRequest struct {
-	LogGroupName *string
-	Tags         map[string]string
+	LogGroupName *string           `wire:"logGroupName"`
+	Tags         map[string]string `wire:"tags"`
 }
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	ResourceArn *string
-	Tags        map[string]string
+	ResourceArn *string           `wire:"resourceArn"`
+	Tags        map[string]string `wire:"tags"`
 }
 
 // TestMetricFilterRequest is the structure of that name in the model.
 type TestMetricFilterRequest struct {
-	FilterPattern    *string
-	LogEventMessages []string
+	FilterPattern    *string  `wire:"filterPattern"`
+	LogEventMessages []string `wire:"logEventMessages"`
 }
 
 // TestMetricFilterResponse is the structure of that name in the model.
 type TestMetricFilterResponse struct {
-	Matches []*MetricFilterMatchRecord
+	Matches []*MetricFilterMatchRecord `wire:"matches"`
 }
 
 // UntagLogGroupRequest is the structure of that name in the model.
 type UntagLogGroupRequest struct {
-	LogGroupName *string
-	Tags         []string
+	LogGroupName *string  `wire:"logGroupName"`
+	Tags         []string `wire:"tags"`
 }
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	ResourceArn *string
-	TagKeys     []string
+	ResourceArn *string  `wire:"resourceArn"`
+	TagKeys     []string `wire:"tagKeys"`
 }
 
 // AssociateKmsKeyResult is the answer to AssociateKmsKey, which says no more than that it succeeded.

@@ -25,6 +25,39 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateRuleRequest) Operation() (*protocol.Service, string, *CreateRuleResponse) {
+	return Service, "CreateRule", new(CreateRuleResponse)
+}
+func (*GetRuleRequest) Operation() (*protocol.Service, string, *GetRuleResponse) {
+	return Service, "GetRule", new(GetRuleResponse)
+}
+func (*ListRulesRequest) Operation() (*protocol.Service, string, *ListRulesResponse) {
+	return Service, "ListRules", new(ListRulesResponse)
+}
+func (*UpdateRuleRequest) Operation() (*protocol.Service, string, *UpdateRuleResponse) {
+	return Service, "UpdateRule", new(UpdateRuleResponse)
+}
+func (*DeleteRuleRequest) Operation() (*protocol.Service, string, *DeleteRuleResponse) {
+	return Service, "DeleteRule", new(DeleteRuleResponse)
+}
+func (*LockRuleRequest) Operation() (*protocol.Service, string, *LockRuleResponse) {
+	return Service, "LockRule", new(LockRuleResponse)
+}
+func (*UnlockRuleRequest) Operation() (*protocol.Service, string, *UnlockRuleResponse) {
+	return Service, "UnlockRule", new(UnlockRuleResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateRule",

@@ -32,7 +32,7 @@ type CreateRuleResponse struct {
 
 // DeleteRuleRequest is the structure of that name in the model.
 type DeleteRuleRequest struct {
-	Identifier *string
+	Identifier *string `wire:"identifier,uri"`
 }
 
 // DeleteRuleResponse is the structure of that name in the model.
@@ -41,7 +41,7 @@ type DeleteRuleResponse struct {
 
 // GetRuleRequest is the structure of that name in the model.
 type GetRuleRequest struct {
-	Identifier *string
+	Identifier *string `wire:"identifier,uri"`
 }
 
 // GetRuleResponse is the structure of that name in the model.
@@ -76,7 +76,7 @@ type ListRulesResponse struct {
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn,uri"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
@@ -91,7 +91,7 @@ type LockConfiguration struct {
 
 // LockRuleRequest is the structure of that name in the model.
 type LockRuleRequest struct {
-	Identifier        *string
+	Identifier        *string `wire:"identifier,uri"`
 	LockConfiguration *LockConfiguration
 }
 
@@ -138,7 +138,7 @@ type Tag struct {
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn,uri"`
 	Tags        []*Tag
 }
 
@@ -154,7 +154,7 @@ type UnlockDelay struct {
 
 // UnlockRuleRequest is the structure of that name in the model.
 type UnlockRuleRequest struct {
-	Identifier *string
+	Identifier *string `wire:"identifier,uri"`
 }
 
 // UnlockRuleResponse is the structure of that name in the model.
@@ -174,8 +174,8 @@ type UnlockRuleResponse struct {
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	ResourceArn *string
-	TagKeys     []string
+	ResourceArn *string  `wire:"resourceArn,uri"`
+	TagKeys     []string `wire:"tagKeys,querystring"`
 }
 
 // UntagResourceResponse is the structure of that name in the model.
@@ -184,7 +184,7 @@ type UntagResourceResponse struct {
 
 // UpdateRuleRequest is the structure of that name in the model.
 type UpdateRuleRequest struct {
-	Identifier      *string
+	Identifier      *string `wire:"identifier,uri"`
 	RetentionPeriod *RetentionPeriod
 	Description     *string
 	ResourceType    *string

@@ -25,6 +25,27 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*DescribeSavingsPlansOfferingsRequest) Operation() (*protocol.Service, string, *DescribeSavingsPlansOfferingsResponse) {
+	return Service, "DescribeSavingsPlansOfferings", new(DescribeSavingsPlansOfferingsResponse)
+}
+func (*CreateSavingsPlanRequest) Operation() (*protocol.Service, string, *CreateSavingsPlanResponse) {
+	return Service, "CreateSavingsPlan", new(CreateSavingsPlanResponse)
+}
+func (*DescribeSavingsPlansRequest) Operation() (*protocol.Service, string, *DescribeSavingsPlansResponse) {
+	return Service, "DescribeSavingsPlans", new(DescribeSavingsPlansResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"CreateSavingsPlan",

@@ -5,124 +5,124 @@ package savingsplans
 
 // CreateSavingsPlanRequest is the structure of that name in the model.
 type CreateSavingsPlanRequest struct {
-	SavingsPlanOfferingId *string
-	Commitment            *string
-	UpfrontPaymentAmount  *string
-	ClientToken           *string
-	Tags                  map[string]string
+	SavingsPlanOfferingId *string           `wire:"savingsPlanOfferingId"`
+	Commitment            *string           `wire:"commitment"`
+	UpfrontPaymentAmount  *string           `wire:"upfrontPaymentAmount"`
+	ClientToken           *string           `wire:"clientToken"`
+	Tags                  map[string]string `wire:"tags"`
 }
 
 // CreateSavingsPlanResponse is the structure of that name in the model.
 type CreateSavingsPlanResponse struct {
-	SavingsPlanId *string
+	SavingsPlanId *string `wire:"savingsPlanId"`
 }
 
 // DescribeSavingsPlansOfferingsRequest is the structure of that name in the model.
 type DescribeSavingsPlansOfferingsRequest struct {
-	OfferingIds    []string
-	PaymentOptions []string
-	ProductType    *string
-	PlanTypes      []string
-	Durations      []int64
-	Currencies     []string
-	Descriptions   []string
-	Filters        []*SavingsPlanOfferingFilterElement
-	NextToken      *string
-	MaxResults     *int64
+	OfferingIds    []string                            `wire:"offeringIds"`
+	PaymentOptions []string                            `wire:"paymentOptions"`
+	ProductType    *string                             `wire:"productType"`
+	PlanTypes      []string                            `wire:"planTypes"`
+	Durations      []int64                             `wire:"durations"`
+	Currencies     []string                            `wire:"currencies"`
+	Descriptions   []string                            `wire:"descriptions"`
+	Filters        []*SavingsPlanOfferingFilterElement `wire:"filters"`
+	NextToken      *string                             `wire:"nextToken"`
+	MaxResults     *int64                              `wire:"maxResults"`
 }
 
 // DescribeSavingsPlansOfferingsResponse is the structure of that name in the model.
 type DescribeSavingsPlansOfferingsResponse struct {
-	SearchResults []*SavingsPlanOffering
-	NextToken     *string
+	SearchResults []*SavingsPlanOffering `wire:"searchResults"`
+	NextToken     *string                `wire:"nextToken"`
 }
 
 // DescribeSavingsPlansRequest is the structure of that name in the model.
 type DescribeSavingsPlansRequest struct {
-	SavingsPlanArns []string
-	SavingsPlanIds  []string
-	NextToken       *string
-	MaxResults      *int64
-	States          []string
-	Filters         []*SavingsPlanFilter
+	SavingsPlanArns []string             `wire:"savingsPlanArns"`
+	SavingsPlanIds  []string             `wire:"savingsPlanIds"`
+	NextToken       *string              `wire:"nextToken"`
+	MaxResults      *int64               `wire:"maxResults"`
+	States          []string             `wire:"states"`
+	Filters         []*SavingsPlanFilter `wire:"filters"`
 }
 
 // DescribeSavingsPlansResponse is the structure of that name in the model.
 type DescribeSavingsPlansResponse struct {
-	SavingsPlans []*SavingsPlan
-	NextToken    *string
+	SavingsPlans []*SavingsPlan `wire:"savingsPlans"`
+	NextToken    *string        `wire:"nextToken"`
 }
 
 // ListTagsForResourceRequest is the structure of that name in the model.
 type ListTagsForResourceRequest struct {
-	ResourceArn *string
+	ResourceArn *string `wire:"resourceArn"`
 }
 
 // ListTagsForResourceResponse is the structure of that name in the model.
 type ListTagsForResourceResponse struct {
-	Tags map[string]string
+	Tags map[string]string `wire:"tags"`
 }
 
 // SavingsPlan is the structure of that name in the model.
 type SavingsPlan struct {
-	OfferingId             *string
-	SavingsPlanId          *string
-	SavingsPlanArn         *string
-	Description            *string
-	Start                  *string
-	End                    *string
-	State                  *string
-	Region                 *string
-	Ec2InstanceFamily      *string
-	SavingsPlanType        *string
-	PaymentOption          *string
-	ProductTypes           []string
-	Currency               *string
-	Commitment             *string
-	UpfrontPaymentAmount   *string
-	RecurringPaymentAmount *string
-	TermDurationInSeconds  *int64
-	Tags                   map[string]string
-	ReturnableUntil        *string
+	OfferingId             *string           `wire:"offeringId"`
+	SavingsPlanId          *string           `wire:"savingsPlanId"`
+	SavingsPlanArn         *string           `wire:"savingsPlanArn"`
+	Description            *string           `wire:"description"`
+	Start                  *string           `wire:"start"`
+	End                    *string           `wire:"end"`
+	State                  *string           `wire:"state"`
+	Region                 *string           `wire:"region"`
+	Ec2InstanceFamily      *string           `wire:"ec2InstanceFamily"`
+	SavingsPlanType        *string           `wire:"savingsPlanType"`
+	PaymentOption          *string           `wire:"paymentOption"`
+	ProductTypes           []string          `wire:"productTypes"`
+	Currency               *string           `wire:"currency"`
+	Commitment             *string           `wire:"commitment"`
+	UpfrontPaymentAmount   *string           `wire:"upfrontPaymentAmount"`
+	RecurringPaymentAmount *string           `wire:"recurringPaymentAmount"`
+	TermDurationInSeconds  *int64            `wire:"termDurationInSeconds"`
+	Tags                   map[string]string `wire:"tags"`
+	ReturnableUntil        *string           `wire:"returnableUntil"`
 }
 
 // SavingsPlanFilter is the structure of that name in the model.
 type SavingsPlanFilter struct {
-	Name   *string
-	Values []string
+	Name   *string  `wire:"name"`
+	Values []string `wire:"values"`
 }
 
 // SavingsPlanOffering is the structure of that name in the model.
 type SavingsPlanOffering struct {
-	OfferingId      *string
-	ProductTypes    []string
-	PlanType        *string
-	Description     *string
-	PaymentOption   *string
-	DurationSeconds *int64
-	Currency        *string
-	ServiceCode     *string
-	UsageType       *string
-	Operation       *string
-	Properties      []*SavingsPlanOfferingProperty
+	OfferingId      *string                        `wire:"offeringId"`
+	ProductTypes    []string                       `wire:"productTypes"`
+	PlanType        *string                        `wire:"planType"`
+	Description     *string                        `wire:"description"`
+	PaymentOption   *string                        `wire:"paymentOption"`
+	DurationSeconds *int64                         `wire:"durationSeconds"`
+	Currency        *string                        `wire:"currency"`
+	ServiceCode     *string                        `wire:"serviceCode"`
+	UsageType       *string                        `wire:"usageType"`
+	Operation       *string                        `wire:"operation"`
+	Properties      []*SavingsPlanOfferingProperty `wire:"properties"`
 }
 
 // SavingsPlanOfferingFilterElement is the structure of that name in the model.
 type SavingsPlanOfferingFilterElement struct {
-	Name   *string
-	Values []string
+	Name   *string  `wire:"name"`
+	Values []string `wire:"values"`
 }
 
 // SavingsPlanOfferingProperty is the structure of that name in the model.
 type SavingsPlanOfferingProperty struct {
-	Name  *string
-	Value *string
+	Name  *string `wire:"name"`
+	Value *string `wire:"value"`
 }
 
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
-	ResourceArn *string
-	Tags        map[string]string
+	ResourceArn *string           `wire:"resourceArn"`
+	Tags        map[string]string `wire:"tags"`
 }
 
 // TagResourceResponse is the structure of that name in the model.
@@ -131,8 +131,8 @@ type TagResourceResponse struct {
 
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
-	ResourceArn *string
-	TagKeys     []string
+	ResourceArn *string  `wire:"resourceArn"`
+	TagKeys     []string `wire:"tagKeys"`
 }
 
 // UntagResourceResponse is the structure of that name in the model.

@@ -15,6 +15,63 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateSecretRequest) Operation() (*protocol.Service, string, *CreateSecretResponse) {
+	return Service, "CreateSecret", new(CreateSecretResponse)
+}
+func (*DescribeSecretRequest) Operation() (*protocol.Service, string, *DescribeSecretResponse) {
+	return Service, "DescribeSecret", new(DescribeSecretResponse)
+}
+func (*UpdateSecretRequest) Operation() (*protocol.Service, string, *UpdateSecretResponse) {
+	return Service, "UpdateSecret", new(UpdateSecretResponse)
+}
+func (*ListSecretsRequest) Operation() (*protocol.Service, string, *ListSecretsResponse) {
+	return Service, "ListSecrets", new(ListSecretsResponse)
+}
+func (*DeleteSecretRequest) Operation() (*protocol.Service, string, *DeleteSecretResponse) {
+	return Service, "DeleteSecret", new(DeleteSecretResponse)
+}
+func (*RestoreSecretRequest) Operation() (*protocol.Service, string, *RestoreSecretResponse) {
+	return Service, "RestoreSecret", new(RestoreSecretResponse)
+}
+func (*GetSecretValueRequest) Operation() (*protocol.Service, string, *GetSecretValueResponse) {
+	return Service, "GetSecretValue", new(GetSecretValueResponse)
+}
+func (*BatchGetSecretValueRequest) Operation() (*protocol.Service, string, *BatchGetSecretValueResponse) {
+	return Service, "BatchGetSecretValue", new(BatchGetSecretValueResponse)
+}
+func (*PutSecretValueRequest) Operation() (*protocol.Service, string, *PutSecretValueResponse) {
+	return Service, "PutSecretValue", new(PutSecretValueResponse)
+}
+func (*ListSecretVersionIdsRequest) Operation() (*protocol.Service, string, *ListSecretVersionIdsResponse) {
+	return Service, "ListSecretVersionIds", new(ListSecretVersionIdsResponse)
+}
+func (*UpdateSecretVersionStageRequest) Operation() (*protocol.Service, string, *UpdateSecretVersionStageResponse) {
+	return Service, "UpdateSecretVersionStage", new(UpdateSecretVersionStageResponse)
+}
+func (*GetResourcePolicyRequest) Operation() (*protocol.Service, string, *GetResourcePolicyResponse) {
+	return Service, "GetResourcePolicy", new(GetResourcePolicyResponse)
+}
+func (*PutResourcePolicyRequest) Operation() (*protocol.Service, string, *PutResourcePolicyResponse) {
+	return Service, "PutResourcePolicy", new(PutResourcePolicyResponse)
+}
+func (*DeleteResourcePolicyRequest) Operation() (*protocol.Service, string, *DeleteResourcePolicyResponse) {
+	return Service, "DeleteResourcePolicy", new(DeleteResourcePolicyResponse)
+}
+func (*ValidateResourcePolicyRequest) Operation() (*protocol.Service, string, *ValidateResourcePolicyResponse) {
+	return Service, "ValidateResourcePolicy", new(ValidateResourcePolicyResponse)
+}
+func (*GetRandomPasswordRequest) Operation() (*protocol.Service, string, *GetRandomPasswordResponse) {
+	return Service, "GetRandomPassword", new(GetRandomPasswordResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResult) {
+	return Service, "TagResource", new(TagResourceResult)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResult) {
+	return Service, "UntagResource", new(UntagResourceResult)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"BatchGetSecretValue",

@@ -13,6 +13,45 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*ListServicesRequest) Operation() (*protocol.Service, string, *ListServicesResponse) {
+	return Service, "ListServices", new(ListServicesResponse)
+}
+func (*ListServiceQuotasRequest) Operation() (*protocol.Service, string, *ListServiceQuotasResponse) {
+	return Service, "ListServiceQuotas", new(ListServiceQuotasResponse)
+}
+func (*GetServiceQuotaRequest) Operation() (*protocol.Service, string, *GetServiceQuotaResponse) {
+	return Service, "GetServiceQuota", new(GetServiceQuotaResponse)
+}
+func (*ListAWSDefaultServiceQuotasRequest) Operation() (*protocol.Service, string, *ListAWSDefaultServiceQuotasResponse) {
+	return Service, "ListAWSDefaultServiceQuotas", new(ListAWSDefaultServiceQuotasResponse)
+}
+func (*GetAWSDefaultServiceQuotaRequest) Operation() (*protocol.Service, string, *GetAWSDefaultServiceQuotaResponse) {
+	return Service, "GetAWSDefaultServiceQuota", new(GetAWSDefaultServiceQuotaResponse)
+}
+func (*RequestServiceQuotaIncreaseRequest) Operation() (*protocol.Service, string, *RequestServiceQuotaIncreaseResponse) {
+	return Service, "RequestServiceQuotaIncrease", new(RequestServiceQuotaIncreaseResponse)
+}
+func (*GetRequestedServiceQuotaChangeRequest) Operation() (*protocol.Service, string, *GetRequestedServiceQuotaChangeResponse) {
+	return Service, "GetRequestedServiceQuotaChange", new(GetRequestedServiceQuotaChangeResponse)
+}
+func (*ListRequestedServiceQuotaChangeHistoryRequest) Operation() (*protocol.Service, string, *ListRequestedServiceQuotaChangeHistoryResponse) {
+	return Service, "ListRequestedServiceQuotaChangeHistory", new(ListRequestedServiceQuotaChangeHistoryResponse)
+}
+func (*ListRequestedServiceQuotaChangeHistoryByQuotaRequest) Operation() (*protocol.Service, string, *ListRequestedServiceQuotaChangeHistoryByQuotaResponse) {
+	return Service, "ListRequestedServiceQuotaChangeHistoryByQuota", new(ListRequestedServiceQuotaChangeHistoryByQuotaResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AssociateServiceQuotaTemplate",

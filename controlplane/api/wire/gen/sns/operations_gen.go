@@ -15,6 +15,57 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*CreateTopicInput) Operation() (*protocol.Service, string, *CreateTopicResponse) {
+	return Service, "CreateTopic", new(CreateTopicResponse)
+}
+func (*DeleteTopicInput) Operation() (*protocol.Service, string, *DeleteTopicResult) {
+	return Service, "DeleteTopic", new(DeleteTopicResult)
+}
+func (*ListTopicsInput) Operation() (*protocol.Service, string, *ListTopicsResponse) {
+	return Service, "ListTopics", new(ListTopicsResponse)
+}
+func (*GetTopicAttributesInput) Operation() (*protocol.Service, string, *GetTopicAttributesResponse) {
+	return Service, "GetTopicAttributes", new(GetTopicAttributesResponse)
+}
+func (*SetTopicAttributesInput) Operation() (*protocol.Service, string, *SetTopicAttributesResult) {
+	return Service, "SetTopicAttributes", new(SetTopicAttributesResult)
+}
+func (*SubscribeInput) Operation() (*protocol.Service, string, *SubscribeResponse) {
+	return Service, "Subscribe", new(SubscribeResponse)
+}
+func (*ConfirmSubscriptionInput) Operation() (*protocol.Service, string, *ConfirmSubscriptionResponse) {
+	return Service, "ConfirmSubscription", new(ConfirmSubscriptionResponse)
+}
+func (*UnsubscribeInput) Operation() (*protocol.Service, string, *UnsubscribeResult) {
+	return Service, "Unsubscribe", new(UnsubscribeResult)
+}
+func (*ListSubscriptionsInput) Operation() (*protocol.Service, string, *ListSubscriptionsResponse) {
+	return Service, "ListSubscriptions", new(ListSubscriptionsResponse)
+}
+func (*ListSubscriptionsByTopicInput) Operation() (*protocol.Service, string, *ListSubscriptionsByTopicResponse) {
+	return Service, "ListSubscriptionsByTopic", new(ListSubscriptionsByTopicResponse)
+}
+func (*GetSubscriptionAttributesInput) Operation() (*protocol.Service, string, *GetSubscriptionAttributesResponse) {
+	return Service, "GetSubscriptionAttributes", new(GetSubscriptionAttributesResponse)
+}
+func (*SetSubscriptionAttributesInput) Operation() (*protocol.Service, string, *SetSubscriptionAttributesResult) {
+	return Service, "SetSubscriptionAttributes", new(SetSubscriptionAttributesResult)
+}
+func (*PublishInput) Operation() (*protocol.Service, string, *PublishResponse) {
+	return Service, "Publish", new(PublishResponse)
+}
+func (*TagResourceRequest) Operation() (*protocol.Service, string, *TagResourceResponse) {
+	return Service, "TagResource", new(TagResourceResponse)
+}
+func (*UntagResourceRequest) Operation() (*protocol.Service, string, *UntagResourceResponse) {
+	return Service, "UntagResource", new(UntagResourceResponse)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResponse) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AddPermission",

@@ -18,8 +18,8 @@ type ConfirmSubscriptionResponse struct {
 // CreateTopicInput is the structure of that name in the model.
 type CreateTopicInput struct {
 	Name       *string
-	Attributes map[string]string
-	Tags       []*Tag
+	Attributes map[string]string `wire:"Attributes.entry,key,value"`
+	Tags       []*Tag            `wire:"Tags.member"`
 }
 
 // CreateTopicResponse is the structure of that name in the model.
@@ -110,7 +110,7 @@ type PublishInput struct {
 	Message           *string
 	Subject           *string
 	MessageStructure  *string
-	MessageAttributes map[string]*MessageAttributeValue
+	MessageAttributes map[string]*MessageAttributeValue `wire:"MessageAttributes.entry,Name,Value"`
 }
 
 // PublishResponse is the structure of that name in the model.
@@ -138,7 +138,7 @@ type SubscribeInput struct {
 	TopicArn              *string
 	Protocol              *string
 	Endpoint              *string
-	Attributes            map[string]string
+	Attributes            map[string]string `wire:"Attributes.entry,key,value"`
 	ReturnSubscriptionArn *bool
 }
 
@@ -165,7 +165,7 @@ type Tag struct {
 // TagResourceRequest is the structure of that name in the model.
 type TagResourceRequest struct {
 	ResourceArn *string
-	Tags        []*Tag
+	Tags        []*Tag `wire:"Tags.member"`
 }
 
 // TagResourceResponse is the structure of that name in the model.
@@ -185,7 +185,7 @@ type UnsubscribeInput struct {
 // UntagResourceRequest is the structure of that name in the model.
 type UntagResourceRequest struct {
 	ResourceArn *string
-	TagKeys     []string
+	TagKeys     []string `wire:"TagKeys.member"`
 }
 
 // UntagResourceResponse is the structure of that name in the model.

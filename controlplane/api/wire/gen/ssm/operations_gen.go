@@ -18,6 +18,147 @@ var Service = &protocol.Service{
 	},
 }
 
+// The methods Operation implement client.Request.
+
+func (*PutParameterRequest) Operation() (*protocol.Service, string, *PutParameterResult) {
+	return Service, "PutParameter", new(PutParameterResult)
+}
+func (*GetParameterRequest) Operation() (*protocol.Service, string, *GetParameterResult) {
+	return Service, "GetParameter", new(GetParameterResult)
+}
+func (*GetParametersRequest) Operation() (*protocol.Service, string, *GetParametersResult) {
+	return Service, "GetParameters", new(GetParametersResult)
+}
+func (*GetParametersByPathRequest) Operation() (*protocol.Service, string, *GetParametersByPathResult) {
+	return Service, "GetParametersByPath", new(GetParametersByPathResult)
+}
+func (*GetParameterHistoryRequest) Operation() (*protocol.Service, string, *GetParameterHistoryResult) {
+	return Service, "GetParameterHistory", new(GetParameterHistoryResult)
+}
+func (*DeleteParameterRequest) Operation() (*protocol.Service, string, *DeleteParameterResult) {
+	return Service, "DeleteParameter", new(DeleteParameterResult)
+}
+func (*DeleteParametersRequest) Operation() (*protocol.Service, string, *DeleteParametersResult) {
+	return Service, "DeleteParameters", new(DeleteParametersResult)
+}
+func (*DescribeParametersRequest) Operation() (*protocol.Service, string, *DescribeParametersResult) {
+	return Service, "DescribeParameters", new(DescribeParametersResult)
+}
+func (*LabelParameterVersionRequest) Operation() (*protocol.Service, string, *LabelParameterVersionResult) {
+	return Service, "LabelParameterVersion", new(LabelParameterVersionResult)
+}
+func (*UnlabelParameterVersionRequest) Operation() (*protocol.Service, string, *UnlabelParameterVersionResult) {
+	return Service, "UnlabelParameterVersion", new(UnlabelParameterVersionResult)
+}
+func (*AddTagsToResourceRequest) Operation() (*protocol.Service, string, *AddTagsToResourceResult) {
+	return Service, "AddTagsToResource", new(AddTagsToResourceResult)
+}
+func (*RemoveTagsFromResourceRequest) Operation() (*protocol.Service, string, *RemoveTagsFromResourceResult) {
+	return Service, "RemoveTagsFromResource", new(RemoveTagsFromResourceResult)
+}
+func (*ListTagsForResourceRequest) Operation() (*protocol.Service, string, *ListTagsForResourceResult) {
+	return Service, "ListTagsForResource", new(ListTagsForResourceResult)
+}
+func (*SendCommandRequest) Operation() (*protocol.Service, string, *SendCommandResult) {
+	return Service, "SendCommand", new(SendCommandResult)
+}
+func (*CancelCommandRequest) Operation() (*protocol.Service, string, *CancelCommandResult) {
+	return Service, "CancelCommand", new(CancelCommandResult)
+}
+func (*GetCommandInvocationRequest) Operation() (*protocol.Service, string, *GetCommandInvocationResult) {
+	return Service, "GetCommandInvocation", new(GetCommandInvocationResult)
+}
+func (*ListCommandsRequest) Operation() (*protocol.Service, string, *ListCommandsResult) {
+	return Service, "ListCommands", new(ListCommandsResult)
+}
+func (*ListCommandInvocationsRequest) Operation() (*protocol.Service, string, *ListCommandInvocationsResult) {
+	return Service, "ListCommandInvocations", new(ListCommandInvocationsResult)
+}
+func (*DescribeInstanceInformationRequest) Operation() (*protocol.Service, string, *DescribeInstanceInformationResult) {
+	return Service, "DescribeInstanceInformation", new(DescribeInstanceInformationResult)
+}
+func (*CreateDocumentRequest) Operation() (*protocol.Service, string, *CreateDocumentResult) {
+	return Service, "CreateDocument", new(CreateDocumentResult)
+}
+func (*UpdateDocumentRequest) Operation() (*protocol.Service, string, *UpdateDocumentResult) {
+	return Service, "UpdateDocument", new(UpdateDocumentResult)
+}
+func (*UpdateDocumentDefaultVersionRequest) Operation() (*protocol.Service, string, *UpdateDocumentDefaultVersionResult) {
+	return Service, "UpdateDocumentDefaultVersion", new(UpdateDocumentDefaultVersionResult)
+}
+func (*DeleteDocumentRequest) Operation() (*protocol.Service, string, *DeleteDocumentResult) {
+	return Service, "DeleteDocument", new(DeleteDocumentResult)
+}
+func (*GetDocumentRequest) Operation() (*protocol.Service, string, *GetDocumentResult) {
+	return Service, "GetDocument", new(GetDocumentResult)
+}
+func (*DescribeDocumentRequest) Operation() (*protocol.Service, string, *DescribeDocumentResult) {
+	return Service, "DescribeDocument", new(DescribeDocumentResult)
+}
+func (*DescribeDocumentPermissionRequest) Operation() (*protocol.Service, string, *DescribeDocumentPermissionResponse) {
+	return Service, "DescribeDocumentPermission", new(DescribeDocumentPermissionResponse)
+}
+func (*ListDocumentsRequest) Operation() (*protocol.Service, string, *ListDocumentsResult) {
+	return Service, "ListDocuments", new(ListDocumentsResult)
+}
+func (*ListDocumentVersionsRequest) Operation() (*protocol.Service, string, *ListDocumentVersionsResult) {
+	return Service, "ListDocumentVersions", new(ListDocumentVersionsResult)
+}
+func (*CreateAssociationRequest) Operation() (*protocol.Service, string, *CreateAssociationResult) {
+	return Service, "CreateAssociation", new(CreateAssociationResult)
+}
+func (*UpdateAssociationRequest) Operation() (*protocol.Service, string, *UpdateAssociationResult) {
+	return Service, "UpdateAssociation", new(UpdateAssociationResult)
+}
+func (*DeleteAssociationRequest) Operation() (*protocol.Service, string, *DeleteAssociationResult) {
+	return Service, "DeleteAssociation", new(DeleteAssociationResult)
+}
+func (*DescribeAssociationRequest) Operation() (*protocol.Service, string, *DescribeAssociationResult) {
+	return Service, "DescribeAssociation", new(DescribeAssociationResult)
+}
+func (*ListAssociationsRequest) Operation() (*protocol.Service, string, *ListAssociationsResult) {
+	return Service, "ListAssociations", new(ListAssociationsResult)
+}
+func (*StartAssociationsOnceRequest) Operation() (*protocol.Service, string, *StartAssociationsOnceResult) {
+	return Service, "StartAssociationsOnce", new(StartAssociationsOnceResult)
+}
+func (*DescribeAssociationExecutionsRequest) Operation() (*protocol.Service, string, *DescribeAssociationExecutionsResult) {
+	return Service, "DescribeAssociationExecutions", new(DescribeAssociationExecutionsResult)
+}
+func (*DescribeAssociationExecutionTargetsRequest) Operation() (*protocol.Service, string, *DescribeAssociationExecutionTargetsResult) {
+	return Service, "DescribeAssociationExecutionTargets", new(DescribeAssociationExecutionTargetsResult)
+}
+func (*ListInventoryEntriesRequest) Operation() (*protocol.Service, string, *ListInventoryEntriesResult) {
+	return Service, "ListInventoryEntries", new(ListInventoryEntriesResult)
+}
+func (*DescribeInstancePatchStatesRequest) Operation() (*protocol.Service, string, *DescribeInstancePatchStatesResult) {
+	return Service, "DescribeInstancePatchStates", new(DescribeInstancePatchStatesResult)
+}
+func (*DescribeInstancePatchesRequest) Operation() (*protocol.Service, string, *DescribeInstancePatchesResult) {
+	return Service, "DescribeInstancePatches", new(DescribeInstancePatchesResult)
+}
+func (*ListComplianceItemsRequest) Operation() (*protocol.Service, string, *ListComplianceItemsResult) {
+	return Service, "ListComplianceItems", new(ListComplianceItemsResult)
+}
+func (*ListResourceComplianceSummariesRequest) Operation() (*protocol.Service, string, *ListResourceComplianceSummariesResult) {
+	return Service, "ListResourceComplianceSummaries", new(ListResourceComplianceSummariesResult)
+}
+func (*StartSessionRequest) Operation() (*protocol.Service, string, *StartSessionResponse) {
+	return Service, "StartSession", new(StartSessionResponse)
+}
+func (*TerminateSessionRequest) Operation() (*protocol.Service, string, *TerminateSessionResponse) {
+	return Service, "TerminateSession", new(TerminateSessionResponse)
+}
+func (*ResumeSessionRequest) Operation() (*protocol.Service, string, *ResumeSessionResponse) {
+	return Service, "ResumeSession", new(ResumeSessionResponse)
+}
+func (*DescribeSessionsRequest) Operation() (*protocol.Service, string, *DescribeSessionsResponse) {
+	return Service, "DescribeSessions", new(DescribeSessionsResponse)
+}
+func (*GetConnectionStatusRequest) Operation() (*protocol.Service, string, *GetConnectionStatusResponse) {
+	return Service, "GetConnectionStatus", new(GetConnectionStatusResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AddTagsToResource",

@@ -132,8 +132,8 @@ type AssociationExecutionTargetsFilter struct {
 
 // AssociationFilter is the structure of that name in the model.
 type AssociationFilter struct {
-	Key   *string
-	Value *string
+	Key   *string `wire:"key"`
+	Value *string `wire:"value"`
 }
 
 // AssociationOverview is the structure of that name in the model.
@@ -213,8 +213,8 @@ type Command struct {
 
 // CommandFilter is the structure of that name in the model.
 type CommandFilter struct {
-	Key   *string
-	Value *string
+	Key   *string `wire:"key"`
+	Value *string `wire:"value"`
 }
 
 // CommandInvocation is the structure of that name in the model.
@@ -549,8 +549,8 @@ type DocumentDescription struct {
 
 // DocumentFilter is the structure of that name in the model.
 type DocumentFilter struct {
-	Key   *string
-	Value *string
+	Key   *string `wire:"key"`
+	Value *string `wire:"value"`
 }
 
 // DocumentIdentifier is the structure of that name in the model.
@@ -764,8 +764,8 @@ type InstanceInformation struct {
 
 // InstanceInformationFilter is the structure of that name in the model.
 type InstanceInformationFilter struct {
-	Key      *string
-	ValueSet []string
+	Key      *string  `wire:"key"`
+	ValueSet []string `wire:"valueSet"`
 }
 
 // InstanceInformationStringFilter is the structure of that name in the model.
@@ -1161,8 +1161,8 @@ type Session struct {
 
 // SessionFilter is the structure of that name in the model.
 type SessionFilter struct {
-	Key   *string
-	Value *string
+	Key   *string `wire:"key"`
+	Value *string `wire:"value"`
 }
 
 // SessionManagerOutputUrl is the structure of that name in the model.

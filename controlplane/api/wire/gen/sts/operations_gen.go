@@ -13,6 +13,30 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*GetCallerIdentityRequest) Operation() (*protocol.Service, string, *GetCallerIdentityResponse) {
+	return Service, "GetCallerIdentity", new(GetCallerIdentityResponse)
+}
+func (*AssumeRoleRequest) Operation() (*protocol.Service, string, *AssumeRoleResponse) {
+	return Service, "AssumeRole", new(AssumeRoleResponse)
+}
+func (*GetSessionTokenRequest) Operation() (*protocol.Service, string, *GetSessionTokenResponse) {
+	return Service, "GetSessionToken", new(GetSessionTokenResponse)
+}
+func (*GetFederationTokenRequest) Operation() (*protocol.Service, string, *GetFederationTokenResponse) {
+	return Service, "GetFederationToken", new(GetFederationTokenResponse)
+}
+func (*AssumeRoleWithWebIdentityRequest) Operation() (*protocol.Service, string, *AssumeRoleWithWebIdentityResponse) {
+	return Service, "AssumeRoleWithWebIdentity", new(AssumeRoleWithWebIdentityResponse)
+}
+func (*DecodeAuthorizationMessageRequest) Operation() (*protocol.Service, string, *DecodeAuthorizationMessageResponse) {
+	return Service, "DecodeAuthorizationMessage", new(DecodeAuthorizationMessageResponse)
+}
+func (*GetAccessKeyInfoRequest) Operation() (*protocol.Service, string, *GetAccessKeyInfoResponse) {
+	return Service, "GetAccessKeyInfo", new(GetAccessKeyInfoResponse)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"AssumeRole",

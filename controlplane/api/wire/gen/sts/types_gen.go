@@ -9,16 +9,16 @@ import "time"
 type AssumeRoleRequest struct {
 	RoleArn           *string
 	RoleSessionName   *string
-	PolicyArns        []*PolicyDescriptorType
+	PolicyArns        []*PolicyDescriptorType `wire:"PolicyArns.member"`
 	Policy            *string
 	DurationSeconds   *int64
-	Tags              []*Tag
-	TransitiveTagKeys []string
+	Tags              []*Tag   `wire:"Tags.member"`
+	TransitiveTagKeys []string `wire:"TransitiveTagKeys.member"`
 	ExternalId        *string
 	SerialNumber      *string
 	TokenCode         *string
 	SourceIdentity    *string
-	ProvidedContexts  []*ProvidedContext
+	ProvidedContexts  []*ProvidedContext `wire:"ProvidedContexts.member"`
 }
 
 // AssumeRoleResponse is the structure of that name in the model.
@@ -37,7 +37,7 @@ type AssumeRoleWithWebIdentityRequest struct {
 	RoleSessionName  *string
 	WebIdentityToken *string
 	ProviderId       *string
-	PolicyArns       []*PolicyDescriptorType
+	PolicyArns       []*PolicyDescriptorType `wire:"PolicyArns.member"`
 	Policy           *string
 	DurationSeconds  *int64
 }
@@ -110,9 +110,9 @@ type GetCallerIdentityResponse struct {
 type GetFederationTokenRequest struct {
 	Name            *string
 	Policy          *string
-	PolicyArns      []*PolicyDescriptorType
+	PolicyArns      []*PolicyDescriptorType `wire:"PolicyArns.member"`
 	DurationSeconds *int64
-	Tags            []*Tag
+	Tags            []*Tag `wire:"Tags.member"`
 }
 
 // GetFederationTokenResponse is the structure of that name in the model.
@@ -140,7 +140,7 @@ type GetSessionTokenResponse struct {
 
 // PolicyDescriptorType is the structure of that name in the model.
 type PolicyDescriptorType struct {
-	Arn *string
+	Arn *string `wire:"arn"`
 }
 
 // ProvidedContext is the structure of that name in the model.

@@ -13,6 +13,24 @@ var Service = &protocol.Service{
 	Sensitive: map[string][]string{},
 }
 
+// The methods Operation implement client.Request.
+
+func (*GetResourcesInput) Operation() (*protocol.Service, string, *GetResourcesOutput) {
+	return Service, "GetResources", new(GetResourcesOutput)
+}
+func (*GetTagKeysInput) Operation() (*protocol.Service, string, *GetTagKeysOutput) {
+	return Service, "GetTagKeys", new(GetTagKeysOutput)
+}
+func (*GetTagValuesInput) Operation() (*protocol.Service, string, *GetTagValuesOutput) {
+	return Service, "GetTagValues", new(GetTagValuesOutput)
+}
+func (*TagResourcesInput) Operation() (*protocol.Service, string, *TagResourcesOutput) {
+	return Service, "TagResources", new(TagResourcesOutput)
+}
+func (*UntagResourcesInput) Operation() (*protocol.Service, string, *UntagResourcesOutput) {
+	return Service, "UntagResources", new(UntagResourcesOutput)
+}
+
 // Operations are all actions of the service, whether Mica has them or not.
 var Operations = []string{
 	"DescribeReportCreation",

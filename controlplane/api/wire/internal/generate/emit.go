@@ -144,17 +144,25 @@ func (g *generator) types() error {
 	return g.enums(sorted(enums), all)
 }
 
-// tag is what encoding/xml would need to write a member as AppendXML does. Answers do
-// not go that way; it is what their encoding is measured against, and it shows the name.
+// tag returns a field's tags. "xml" has the member's name in a response of a Query protocol, as encoding/xml would need it.
+// "wire" is described in emit_client.go.
 func (g *generator) tag(structure string, m member) string {
-	if !g.outputs[structure] || !g.hasForms() {
+	var tags []string
+	if g.outputs[structure] && g.hasForms() {
+		name := g.answerName(m)
+		if s := g.Shapes[m.Shape]; s.Type == "list" && !s.Flattened && !m.Flattened {
+			name += ">" + g.itemName(s)
+		}
+		tags = append(tags, `xml:"`+name+`"`)
+	}
+
+	if wire := g.wireTag(m); wire != field(m.Name) && !g.isRESTXML() && (g.inputs[structure] || !g.hasForms()) {
+		tags = append(tags, `wire:"`+wire+`"`)
+	}
+	if len(tags) == 0 {
 		return ""
 	}
-	name := g.answerName(m)
-	if s := g.Shapes[m.Shape]; s.Type == "list" && !s.Flattened && !m.Flattened {
-		name += ">" + g.itemName(s)
-	}
-	return " `xml:\"" + name + "\"`"
+	return " `" + strings.Join(tags, " ") + "`"
 }
 
 // void holds the actions without an answer of their own.

@@ -39,6 +39,7 @@ func (g *generator) operations() error {
 		g.routes()
 	}
 	g.printf("}\n")
+	g.clientMethods()
 	g.printf("\n// Operations are all actions of the service, whether Mica has them or not.\nvar Operations = []string{\n")
 	for _, name := range sorted(g.Operations) {
 		g.printf("\t%q,\n", name)
