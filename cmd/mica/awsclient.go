@@ -15,11 +15,13 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/useragent"
 )
 
 // awsClient calls the API as an account's user, from any machine. newAWSClient finds its endpoint and credentials.
 type awsClient struct {
+	*client.Client
 	http        *http.Client
 	endpoint    string
 	region      string

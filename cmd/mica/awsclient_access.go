@@ -19,6 +19,8 @@ import (
 	"gopkg.in/ini.v1"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/useragent"
 	"github.com/micacloud/mica/internal/net/redirect"
 )
 
@@ -140,8 +142,10 @@ func (a clientAccess) client() (*awsClient, error) {
 			return nil, fmt.Errorf("the CA bundle %s contains no certificate", a.CABundle)
 		}
 	}
+	web := &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: t, Timeout: 5 * time.Minute}
+	keys := client.Credentials{AccessKey: a.AccessKey, Secret: a.SecretKey, Token: a.token}
 	return &awsClient{
-		http:     &http.Client{CheckRedirect: redirect.KeepHTTPS, Transport: t, Timeout: 5 * time.Minute},
+		Client: client.New(web, a.Endpoint, a.Region, keys, useragent.CLI+"/"+version), http: web,
 		endpoint: strings.TrimSuffix(a.Endpoint, "/"), region: a.Region, key: a.AccessKey, secret: a.SecretKey, token: a.token,
 	}, nil
 }

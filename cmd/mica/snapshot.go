@@ -28,10 +28,7 @@ func newSnapshotClient(cmd *cobra.Command) (*snapshotClient, error) {
 		return nil, err
 	}
 	progress := func(step string) { fmt.Fprintln(cmd.ErrOrStderr(), step) }
-	jobs := func(ctx context.Context, action string, in map[string]any, out any) error {
-		return api.callJSON(ctx, "jobs", "MicaJobs."+action, in, out)
-	}
-	return &snapshotClient{instancesnapshot.Client{EC2: api.ec2, Jobs: jobs, Progress: progress}, api}, nil
+	return &snapshotClient{instancesnapshot.Client{API: api.Client, Progress: progress}, api}, nil
 }
 
 func snapshotCommand() *cobra.Command {

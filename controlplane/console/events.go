@@ -5,14 +5,15 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/url"
 	"slices"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client"
 )
 
 const (
@@ -33,7 +34,7 @@ type news struct {
 
 // live tells a page what changed in its account, by what this server knows: nobody else is woken.
 func (c *Console) live(w http.ResponseWriter, r *http.Request) {
-	if !c.describes(r, c.cfg.Regions[0], "DescribeInstances", "MaxResults", "5") { // who may not look hears nothing
+	if !c.listsInstances(r, c.cfg.Regions[0]) { // who may not look hears nothing
 		http.Error(w, "you do not have permission to call DescribeInstances", http.StatusForbidden)
 		return
 	}
@@ -178,15 +179,12 @@ func (c *Console) theirs(r *http.Request, id string) bool {
 	if i == nil || i.Account != of(r).Account {
 		return false
 	}
-	return c.describes(r, i.Region, "DescribeInstances", "InstanceId.1", id)
+	return client.Call(r.Context(), c.asUser(r, i.Region), &gen.DescribeInstancesRequest{InstanceIds: []string{id}}) == nil
 }
 
-// describes reports whether the API answers a question of a session's user.
-func (c *Console) describes(r *http.Request, region, action, parameter, value string) bool {
-	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}, parameter: {value}}
-	got := &responseRecorder{header: http.Header{}}
-	err := c.ask(got, r, of(r).Temporary, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode()))
-	return err == nil && got.code == http.StatusOK
+// listsInstances reports whether a session's user may call DescribeInstances.
+func (c *Console) listsInstances(r *http.Request, region string) bool {
+	return client.Call(r.Context(), c.asUser(r, region), &gen.DescribeInstancesRequest{MaxResults: new(int64(5))}) == nil
 }
 
 // start is an instance's last start.

@@ -1,16 +1,17 @@
 package console
 
 import (
-	"cmp"
 	"crypto/ed25519"
-	"encoding/json"
 	"errors"
 	"net/http"
 	"strings"
 
 	"golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen/instanceconnect"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // authorizeGuest returns the API's reason if the session's user may not open an instance's serial console or screen.
@@ -23,28 +24,17 @@ func (c *Console) authorizeGuest(r *http.Request, id string) error {
 	if err != nil {
 		return err
 	}
-	body, err := json.Marshal(map[string]string{"InstanceId": id, "SSHPublicKey": key})
-	if err != nil {
-		return err
-	}
 	region := c.cfg.Regions[0] // another account's instance gets the same answer as a missing instance
 	if i := store.Instances.Get(c.cfg.DB.Stale(), id); i != nil && i.Account == of(r).Account {
 		region = i.Region
 	}
-	call := r.Clone(r.Context())
-	call.Header.Set("X-Amz-Target", "AWSEC2InstanceConnectService.SendSerialConsoleSSHPublicKey")
-	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
-	if err := c.ask(got, call, of(r).Temporary, region, "ec2-instance-connect", "/", "application/x-amz-json-1.1", body); err != nil {
-		return err
+
+	request := &instanceconnect.SendSerialConsoleSSHPublicKeyRequest{InstanceId: &id, SSHPublicKey: &key}
+	err = client.Call(r.Context(), c.asUser(r, region), request)
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		return errors.New(e.Message)
 	}
-	var result struct {
-		Success bool
-		Message string
-	}
-	if err := json.Unmarshal(got.body.Bytes(), &result); err == nil && got.code == http.StatusOK && result.Success {
-		return nil
-	}
-	return errors.New(cmp.Or(result.Message, "the API answered "+http.StatusText(got.code)))
+	return err
 }
 
 // throwawayKey returns a new SSH public key in the format of authorized_keys.

@@ -5,10 +5,12 @@ import (
 	"io"
 	"maps"
 	"net/http"
-	"net/url"
 	"strconv"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/net/upload"
 )
 
@@ -42,7 +44,7 @@ func (c *Console) uploadImage(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the file is empty", http.StatusBadRequest)
 		return
 	}
-	tried := c.importUpload(r, url.Values{"DryRun": {"true"}}, upload.NewID(of(r).Account), "")
+	tried := c.importUpload(r, true, upload.NewID(of(r).Account), "")
 	if tried.code != http.StatusPreconditionFailed {
 		tried.copyTo(w)
 		return
@@ -69,34 +71,24 @@ func (c *Console) uploadImage(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the upload was interrupted, or the server could not store the file; try again", http.StatusBadRequest)
 		return
 	}
-	c.importUpload(r, url.Values{}, file.ID, checksum).copyTo(w)
+	c.importUpload(r, false, file.ID, checksum).copyTo(w)
 }
 
-// importUpload calls ImportImage for an upload. It adds the tags from the request's query to form.
-func (c *Console) importUpload(r *http.Request, form url.Values, id, checksum string) *responseRecorder {
+// importUpload calls ImportImage for an upload, with the settings in the request's query. The page gets the API's own
+// response.
+func (c *Console) importUpload(r *http.Request, dryRun bool, id, checksum string) *responseRecorder {
 	query := r.URL.Query()
-	form.Set("Action", "ImportImage")
-	form.Set("Version", "2016-11-15")
-	if platform := query.Get("Platform"); platform != "" {
-		form.Set("Platform", platform)
-	}
-	if arch := query.Get("Architecture"); arch != "" {
-		form.Set("Architecture", arch)
-	}
-	form.Set("TagSpecification.1.ResourceType", "import-image-task")
-	n := 0
-	for _, tag := range [][2]string{
-		{"mica:upload", id}, {"mica:checksum", checksum},
-		{"mica:image-name", query.Get("Name")}, {"mica:login-user", query.Get("LoginUser")}, {"mica:public", query.Get("Public")},
-	} {
-		if tag[1] != "" {
-			n++
-			form.Set("TagSpecification.1.Tag."+strconv.Itoa(n)+".Key", tag[0])
-			form.Set("TagSpecification.1.Tag."+strconv.Itoa(n)+".Value", tag[1])
-		}
-	}
+	_, body, _ := client.Encode(gen.Service, "ImportImage", &gen.ImportImageRequest{ // a form cannot fail
+		DryRun: ptr.NonZero(dryRun), Platform: ptr.NonZero(query.Get("Platform")),
+		Architecture: ptr.NonZero(query.Get("Architecture")),
+		TagSpecifications: client.TagSpecs("import-image-task", map[string]string{
+			"mica:upload": id, "mica:checksum": checksum, "mica:image-name": query.Get("Name"),
+			"mica:login-user": query.Get("LoginUser"), "mica:public": query.Get("Public"),
+		}),
+	})
+
 	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
-	if err := c.ask(got, r, of(r).Temporary, r.PathValue("region"), "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
+	if err := c.forward(got, r, body); err != nil {
 		http.Error(got, err.Error(), http.StatusBadRequest)
 	}
 	return got

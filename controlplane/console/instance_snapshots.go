@@ -1,17 +1,9 @@
 package console
 
 import (
-	"context"
 	"encoding/json"
-	"encoding/xml"
-	"errors"
-	"fmt"
 	"net/http"
-	"net/url"
-	"time"
 
-	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
@@ -59,80 +51,12 @@ func (c *Console) serveSnapshots(h snapshotHandler) http.HandlerFunc {
 				return
 			}
 		}
-		out, err := h(r, c.snapshotClient(r), in)
+
+		out, err := h(r, instancesnapshot.Client{API: c.retrying(r)}, in)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
 		}
 		answer(w, out)
 	}
-}
-
-// throttledTries is how often a call is made while the API asks to slow down.
-const throttledTries = 8
-
-// snapshotClient returns a client that calls the API as a request's user, in the region of its path.
-func (c *Console) snapshotClient(r *http.Request) instancesnapshot.Client {
-	return instancesnapshot.Client{
-		EC2: func(ctx context.Context, action string, out any, params ...string) error {
-			form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
-			for n := 0; n < len(params); n += 2 {
-				if params[n+1] != "" {
-					form.Set(params[n], params[n+1])
-				}
-			}
-			body, err := c.askAsUser(r.Clone(ctx), "ec2", action, "application/x-www-form-urlencoded", []byte(form.Encode()))
-			if err != nil || out == nil {
-				return err
-			}
-			return xml.Unmarshal(body, out)
-		},
-		Jobs: func(ctx context.Context, action string, in map[string]any, out any) error {
-			body, err := json.Marshal(in)
-			if err != nil {
-				return err
-			}
-			call := r.Clone(ctx)
-			call.Header.Set("X-Amz-Target", "MicaJobs."+action)
-			if body, err = c.askAsUser(call, "jobs", action, "application/x-amz-json-1.1", body); err != nil || out == nil {
-				return err
-			}
-			return json.Unmarshal(body, out)
-		},
-	}
-}
-
-// askAsUser calls an action, again if it is throttled, and returns the response. The context of r must be that of the user's
-// request, or derived from it.
-func (c *Console) askAsUser(r *http.Request, service, action, contentType string, body []byte) ([]byte, error) {
-	for try, pause := 1, 250*time.Millisecond; ; try, pause = try+1, 2*pause {
-		got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
-		err := r.Context().Err()
-		if err == nil {
-			err = c.ask(got, r, of(r).Temporary, r.PathValue("region"), service, "/", contentType, body)
-		}
-		if err == nil {
-			err = errorOf(got)
-		}
-		if err == nil {
-			return got.body.Bytes(), nil
-		}
-
-		throttled := apierr.Is(err, "RequestLimitExceeded") || apierr.Is(err, "ThrottlingException")
-		if !throttled || try == throttledTries {
-			return nil, fmt.Errorf("%s: %w", action, err)
-		}
-		backoff.Sleep(r.Context(), pause)
-	}
-}
-
-// errorOf returns the error in a response, or nil.
-func errorOf(got *responseRecorder) error {
-	if got.code == http.StatusOK {
-		return nil
-	}
-	if e := apierr.FromResponse(got.code, got.body.Bytes()); e != nil {
-		return e
-	}
-	return errors.New(http.StatusText(got.code) + ": " + apierr.Clip(got.body.String()))
 }

@@ -2,16 +2,16 @@ package console
 
 import (
 	"net/http"
-	"net/url"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/accountname"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // byIssuer is what somebody signs in with for whom an issuer of OpenID Connect vouches: a role, and the issuer's token.
@@ -65,19 +65,16 @@ func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account 
 		return
 	}
 	name := notInNames.ReplaceAllString(in.Name, "-")
-	form := url.Values{
-		"Action": {"AssumeRoleWithWebIdentity"}, "Version": {"2011-06-15"}, "RoleArn": {role.ARN()}, "RoleSessionName": {(name + "--")[:min(64, len(name)+2)]}, "WebIdentityToken": {in.IDToken},
-		"DurationSeconds": {strconv.Itoa(min(int(sessionLife/time.Second), role.Role.MaxSession))},
-	}
-	var proof struct {
-		ID     string `xml:"AssumeRoleWithWebIdentityResult>Credentials>AccessKeyId"`
-		Secret string `xml:"AssumeRoleWithWebIdentityResult>Credentials>SecretAccessKey"`
-		Token  string `xml:"AssumeRoleWithWebIdentityResult>Credentials>SessionToken"`
-	}
-	if !c.prove(w, r, auth.Temporary{}, form, &proof) {
+	out, err := client.Do(r.Context(), c.client(r, auth.Temporary{}, c.cfg.Regions[0]), &sts.AssumeRoleWithWebIdentityRequest{
+		RoleArn: new(role.ARN()), RoleSessionName: new((name + "--")[:min(64, len(name)+2)]), WebIdentityToken: &in.IDToken,
+		DurationSeconds: new(int64(min(int(sessionLife/time.Second), role.Role.MaxSession))),
+	})
+	if !c.proven(w, r, err) {
 		return
 	}
-	s := c.open(r.Context(), auth.Temporary{AccessKey: proof.ID, Secret: proof.Secret, Token: proof.Token})
+
+	key := out.Credentials
+	s := c.open(r.Context(), auth.Temporary{AccessKey: *key.AccessKeyId, Secret: *key.SecretAccessKey, Token: *key.SessionToken})
 	if s == nil {
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return

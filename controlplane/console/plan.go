@@ -58,7 +58,7 @@ func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
 	s, region := of(r), r.PathValue("region")
 	form.Set("DryRun", "true")
 	tried := &responseRecorder{header: w.Header()}
-	if err := c.ask(tried, r, s.Temporary, region, "ec2", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
+	if err := c.forward(tried, r, []byte(form.Encode())); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}

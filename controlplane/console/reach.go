@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/reach"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
 )
 
 const (
@@ -49,11 +51,15 @@ func (c *Console) whoReaches(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "specify a protocol and a port from 1 to 65535", http.StatusBadRequest)
 		return
 	}
-	for _, action := range []string{"DescribeInstances", "DescribeNetworkInsightsAnalyses"} {
-		if !c.describes(r, region, action, "MaxResults", "5") {
-			http.Error(w, "the reachability view requires permission to call "+action, http.StatusForbidden)
-			return
-		}
+	missing, analyses := "", &gen.DescribeNetworkInsightsAnalysesRequest{MaxResults: new(int64(5))}
+	if !c.listsInstances(r, region) {
+		missing = "DescribeInstances"
+	} else if client.Call(r.Context(), c.asUser(r, region), analyses) != nil {
+		missing = "DescribeNetworkInsightsAnalyses"
+	}
+	if missing != "" {
+		http.Error(w, "the reachability view requires permission to call "+missing, http.StatusForbidden)
+		return
 	}
 	answer(w, reachesIn(c.cfg.DB.Stale(), of(r).Account, region, model.Header{Protocol: protocol, ToPort: port}))
 }

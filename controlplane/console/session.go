@@ -1,27 +1,23 @@
 package console
 
 import (
-	"bytes"
-	"cmp"
-	"compress/gzip"
 	"context"
 	"crypto/subtle"
 	"encoding/base64"
 	"encoding/json"
-	"encoding/xml"
 	"net"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/action"
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
 	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/client/useragent"
+	"github.com/micacloud/mica/internal/client"
 )
 
 const (
@@ -29,7 +25,7 @@ const (
 	// sessionLife is how long somebody stays signed in.
 	sessionLife = 12 * time.Hour
 	// askedLife is that of the credentials that prove a key. Nobody gets them.
-	askedLife = "900"
+	askedLife = 900
 )
 
 // session is who is signed in.
@@ -129,7 +125,7 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 	if in.Password != "" {
 		who, err := c.cfg.SignIn(r.Context(), in.Login)
 		if err != nil {
-			refuseSignIn(w, err)
+			refuse(w, apierr.From(err))
 			return
 		}
 		c.enter(w, r, who.Account, who.User, *who.Session)
@@ -147,16 +143,12 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	form := url.Values{"Action": {"GetSessionToken"}, "Version": {"2011-06-15"}, "DurationSeconds": {askedLife}}
-	var proof struct {
-		ID     string `xml:"GetSessionTokenResult>Credentials>AccessKeyId"`
-		Secret string `xml:"GetSessionTokenResult>Credentials>SecretAccessKey"`
-		Token  string `xml:"GetSessionTokenResult>Credentials>SessionToken"`
-	}
-	if !c.prove(w, r, key, form, &proof) {
+	request := &sts.GetSessionTokenRequest{DurationSeconds: new(int64(askedLife))}
+	out, err := client.Do(r.Context(), c.client(r, key, c.cfg.Regions[0]), request)
+	if !c.proven(w, r, err) {
 		return
 	}
-	proven, err := c.sessions(r.Context(), proof.ID, proof.Token)
+	proven, err := c.sessions(r.Context(), *out.Credentials.AccessKeyId, *out.Credentials.SessionToken)
 	if err != nil || proven == nil {
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return
@@ -164,28 +156,10 @@ func (c *Console) signIn(w http.ResponseWriter, r *http.Request) {
 	c.enter(w, r, proven.Account, proven.UserID, *proven.Session) // it ends with the key that it was made by
 }
 
-// refuseSignIn answers with an error that the sign-in page shows.
-func refuseSignIn(w http.ResponseWriter, err error) {
-	e := apierr.From(err)
-	w.WriteHeader(e.Status)
-	answer(w, map[string]string{"code": e.Code, "message": e.Message})
-}
-
-// prove has STS give out credentials, as any client does, and reads them into proof. What keeps it from that is the answer.
-func (c *Console) prove(w http.ResponseWriter, r *http.Request, key auth.Temporary, form url.Values, proof any) bool {
-	got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
-	if err := c.ask(got, r, key, c.cfg.Regions[0], "sts", "/", "application/x-www-form-urlencoded", []byte(form.Encode())); err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
-		return false
-	}
-	if got.code != http.StatusOK {
-		w.Header().Set("Content-Type", "text/xml")
-		w.WriteHeader(got.code)
-		_, _ = w.Write(got.body.Bytes())
-		return false
-	}
-	if err := xml.Unmarshal(got.body.Bytes(), proof); err != nil {
-		http.Error(w, err.Error(), http.StatusInternalServerError)
+// proven reports whether a call of STS has returned credentials that this server can open. Otherwise it has answered.
+func (c *Console) proven(w http.ResponseWriter, r *http.Request, err error) bool {
+	if err != nil {
+		refuse(w, err)
 		return false
 	}
 	if _, err := c.cfg.DB.Read(r.Context()); err != nil { // the key that seals sessions may have been made by this very call, elsewhere
@@ -215,7 +189,7 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, account, user st
 // begin lists a session, and gives it to the browser.
 func (c *Console) begin(w http.ResponseWriter, r *http.Request, s *session) {
 	if err := accounts.Refusal(c.cfg.DB.Stale(), s.Account); err != nil {
-		refuseSignIn(w, err)
+		refuse(w, apierr.From(err))
 		return
 	}
 	from, _, _ := net.SplitHostPort(r.RemoteAddr)
@@ -239,97 +213,6 @@ func (c *Console) signOut(w http.ResponseWriter, r *http.Request) {
 	}
 	http.SetCookie(w, cookie(r, "", -1))
 	w.WriteHeader(http.StatusNoContent)
-}
-
-// call passes a page's call on to the API.
-func (c *Console) call(w http.ResponseWriter, r *http.Request) {
-	if r.PathValue("service") == "s3" { // this handler would hold a whole object in memory
-		http.Error(w, "requests for S3 must go to "+prefix+"s3/REGION", http.StatusNotFound)
-		return
-	}
-	body := new(bytes.Buffer)
-	if _, err := body.ReadFrom(http.MaxBytesReader(w, r.Body, maxBody)); err != nil {
-		http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
-		return
-	}
-	got := &responseRecorder{header: w.Header(), code: http.StatusOK}
-	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
-	to := apiRequest{
-		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"), service: r.PathValue("service"),
-		path: (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(), kind: r.Header.Get("Content-Type"), body: body.Bytes(),
-	}
-	if err := c.send(got, r, of(r).Temporary, to); err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
-		return
-	}
-	got.send(w, strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"))
-}
-
-// maxBody is the API's own limit.
-const maxBody = 1 << 20
-
-// apiRequest is a request to the API. path may have a query string, and kind is the type of the body.
-type apiRequest struct {
-	method, region, service, path, kind string
-	body                                []byte
-}
-
-// ask sends a POST request to the API.
-func (c *Console) ask(w http.ResponseWriter, r *http.Request, key auth.Temporary, region, service, path, kind string, body []byte) error {
-	return c.send(w, r, key, apiRequest{http.MethodPost, region, service, path, kind, body})
-}
-
-// send makes a request of the API, from where r came; it is signed, unless there is no key.
-func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporary, q apiRequest) error {
-	to, err := http.NewRequestWithContext(r.Context(), q.method, "http://"+r.Host+q.path, bytes.NewReader(q.body))
-	if err != nil {
-		return err
-	}
-	to.RemoteAddr, to.TLS, to.RequestURI = r.RemoteAddr, r.TLS, q.path
-	to.Header.Set("Content-Type", q.kind)
-	if key.Token != "" {
-		to.Header.Set("X-Amz-Security-Token", key.Token)
-	}
-	if target := r.Header.Get("X-Amz-Target"); target != "" {
-		to.Header.Set("X-Amz-Target", target)
-	}
-	if key.AccessKey != "" {
-		if err := (auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}).Sign(to, q.body, c.cfg.Now()); err != nil {
-			return err
-		}
-	}
-	to.Header.Set("User-Agent", strings.TrimSpace(useragent.Console+" "+r.UserAgent()))
-	c.cfg.API.ServeHTTP(w, to)
-	return nil
-}
-
-// responseRecorder is an answer of the API that is for the console itself.
-type responseRecorder struct {
-	header http.Header
-	code   int
-	body   bytes.Buffer
-}
-
-func (k *responseRecorder) Header() http.Header         { return k.header }
-func (k *responseRecorder) Write(b []byte) (int, error) { return k.body.Write(b) }
-func (k *responseRecorder) WriteHeader(code int)        { k.code = code }
-
-// worthPacking is the size from which on an answer is sent packed: a thousand instances are 4 MB, and 0.1 MB then.
-const worthPacking = 4 << 10
-
-// send passes an answer on to a page. Its header is w's.
-func (k *responseRecorder) send(w http.ResponseWriter, packed bool) {
-	if !packed || k.body.Len() < worthPacking {
-		w.WriteHeader(k.code)
-		_, _ = w.Write(k.body.Bytes()) // a browser that left hears nothing
-		return
-	}
-	k.header.Set("Content-Encoding", "gzip")
-	k.header.Del("Content-Length")
-	w.WriteHeader(k.code)
-	z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // the level is one that there is
-	_, _ = z.Write(k.body.Bytes())
-	_ = z.Close()
 }
 
 func answer(w http.ResponseWriter, v any) {

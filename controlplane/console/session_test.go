@@ -7,13 +7,14 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
-	"strings"
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func TestPagesGetAnImagesLoginUser(t *testing.T) {
@@ -23,12 +24,12 @@ func TestPagesGetAnImagesLoginUser(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := New(Config{API: httputil.NewSingleHostReverseProxy(api), DB: cloud.DB, Log: slog.New(slog.DiscardHandler)})
-	w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, cloud.URL, nil)
+	r := httptest.NewRequest(http.MethodPost, cloud.URL, nil)
 	r.Header.Set("User-Agent", "Mozilla/5.0")
 	key := auth.Temporary{AccessKey: "AK" + servicetest.Operator, Secret: "secret"}
-	err = c.ask(w, r, key, servicetest.Region, "ec2", "/", "application/x-www-form-urlencoded", []byte("Action=DescribeImages&Version=2016-11-15"))
-	if err != nil || !strings.Contains(w.Body.String(), "<key>mica:login-user</key><value>debian</value>") {
-		t.Errorf("%v: %s", err, w.Body)
+	out, err := client.Do(t.Context(), c.client(r, key, servicetest.Region), &gen.DescribeImagesRequest{})
+	if err != nil || len(out.Images) != 1 || client.Tag(out.Images[0].Tags, model.TagLoginUser) != "debian" {
+		t.Errorf("%v: %v", err, out.Images)
 	}
 }
 

@@ -14,9 +14,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // PathSessions is where the operator's socket keeps the list of sessions: the leader does.
@@ -149,7 +151,8 @@ func (c *Console) whileSigned(r *http.Request) (context.Context, context.CancelF
 // quotas lists an account's limits with what is used of them.
 func (c *Console) quotas(w http.ResponseWriter, r *http.Request) {
 	region := r.PathValue("region")
-	if !c.describes(r, region, "DescribeAccountAttributes", "AttributeName.1", "default-vpc") {
+	request := &gen.DescribeAccountAttributesRequest{AttributeNames: []string{"default-vpc"}}
+	if client.Call(r.Context(), c.asUser(r, region), request) != nil {
 		http.Error(w, "viewing quotas requires permission to call DescribeAccountAttributes", http.StatusForbidden)
 		return
 	}

@@ -12,8 +12,8 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"reflect"
@@ -77,7 +77,16 @@ func New(web *http.Client, endpoint, region string, as Credentials, userAgent st
 //go:noinline
 func Do[Out any](ctx context.Context, c *Client, in Request[Out]) (Out, error) {
 	service, action, out := in.Operation()
-	return out, c.call(ctx, service, action, in, out)
+	return out, c.call(ctx, service, action, in, out, temporary)
+}
+
+// DoOnce is Do for an action that must not take effect twice, and that has no client token. It repeats only a request
+// that was throttled.
+//
+//go:noinline
+func DoOnce[Out any](ctx context.Context, c *Client, in Request[Out]) (Out, error) {
+	service, action, out := in.Operation()
+	return out, c.call(ctx, service, action, in, out, throttled)
 }
 
 // Call is Do for a caller that does not need the response.
@@ -128,36 +137,52 @@ const (
 	maxResponse = 64 << 20
 )
 
-func (c *Client) call(ctx context.Context, service *protocol.Service, action string, in, out any) error {
+// Error is the failure of a call.
+type Error struct {
+	Action    string
+	RequestID string // of the last try; empty without a response
+	Err       error
+}
+
+// Error implements error.
+func (e *Error) Error() string { return e.Action + ": " + e.Err.Error() }
+
+// Unwrap returns the cause, which is an *apierr.Error if the API has answered with an error.
+func (e *Error) Unwrap() error { return e.Err }
+
+func (c *Client) call(
+	ctx context.Context, service *protocol.Service, action string, in, out any, retry func(error) bool,
+) error {
 	if token := reflect.ValueOf(in).Elem().FieldByName("ClientToken"); token.IsValid() && token.IsNil() {
 		in = with(in, "ClientToken", rand.Text())
 	}
 	r, body, err := Encode(service, action, in)
 
+	requestID := ""
 	for try := 1; err == nil; try++ {
-		err = c.once(r.WithContext(ctx), service, action, body, out)
-		if !temporary(err) || try >= cmp.Or(c.Tries, defaultTries) || try >= firstTries && !c.answered.Load() {
+		var response *http.Response
+		if response, err = c.Send(r.WithContext(ctx), service.Signs, body); err == nil {
+			c.answered.Store(true)
+			requestID, err = response.Header.Get("X-Amzn-Requestid"), read(response, service, action, out)
+		}
+
+		if !retry(err) || try >= cmp.Or(c.Tries, defaultTries) || try >= firstTries && !c.answered.Load() {
 			break
 		}
 		if backoff.Sleep(ctx, backoff.Between(250*time.Millisecond, 30*time.Second).After(try)) {
-			err = nil
+			requestID, err = "", nil
 		}
 	}
 
 	if err != nil {
-		return fmt.Errorf("%s: %w", action, err)
+		return &Error{action, requestID, err}
 	}
 	return nil
 }
 
-func (c *Client) once(r *http.Request, service *protocol.Service, action string, body []byte, out any) error {
-	response, err := c.Send(r, service.Signs, body)
-	if err != nil {
-		return err
-	}
+// read decodes a response into out, or returns its error.
+func read(response *http.Response, service *protocol.Service, action string, out any) error {
 	defer response.Body.Close()
-	c.answered.Store(true)
-
 	text, err := io.ReadAll(io.LimitReader(response.Body, maxResponse))
 	if err != nil {
 		return err
@@ -183,8 +208,13 @@ func temporary(err error) bool {
 	case strings.HasPrefix(e.Code, "Insufficient"): // EC2 sends status 500 when it has no capacity
 		return false
 	}
-	throttled := e.Status == http.StatusTooManyRequests || e.Code == "RequestLimitExceeded" || strings.HasPrefix(e.Code, "Throttling")
-	return throttled || e.Status >= http.StatusInternalServerError
+	return throttled(err) || e.Status >= http.StatusInternalServerError
+}
+
+func throttled(err error) bool {
+	e, ok := errors.AsType[*apierr.Error](err)
+	return ok && (e.Status == http.StatusTooManyRequests || e.Code == "RequestLimitExceeded" ||
+		strings.HasPrefix(e.Code, "Throttling"))
 }
 
 // Refused reports whether an error is the API's refusal, after which nothing has changed. After any other error, the
@@ -192,4 +222,11 @@ func temporary(err error) bool {
 func Refused(err error) bool {
 	_, answered := errors.AsType[*apierr.Error](err)
 	return answered && !temporary(err)
+}
+
+// Convert copies a generated structure into the structure that a command prints as JSON. Members match by their JSON
+// names, in any case.
+func Convert(from, to any) error {
+	text, err := json.Marshal(from)
+	return cmp.Or(err, json.Unmarshal(text, to))
 }

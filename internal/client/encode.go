@@ -115,6 +115,9 @@ func addToForm(form url.Values, m member, p protocol.Protocol) {
 
 // document returns a value as encoding/json must write it.
 func document(v reflect.Value) any {
+	if v.Kind() == reflect.Pointer && v.IsNil() { // a null in a list or a map
+		return nil
+	}
 	if _, ok := scalar(v); ok {
 		return v.Interface()
 	}

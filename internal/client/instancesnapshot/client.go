@@ -5,25 +5,18 @@
 package instancesnapshot
 
 import (
+	"cmp"
 	"context"
-	"crypto/rand"
 	"fmt"
-	"maps"
-	"slices"
-	"strconv"
-	"strings"
-	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // Client works on the instances of one account and region.
 type Client struct {
-	// EC2 calls an action and decodes its XML response into out, unless out is nil. Parameters are names and values in
-	// turn, and empty values are left out. A refusal wraps an *apierr.Error.
-	EC2 func(ctx context.Context, action string, out any, params ...string) error
-	// Jobs calls an action of the service "jobs". In and out are JSON, and out may be nil. A refusal wraps an *apierr.Error.
-	Jobs func(ctx context.Context, action string, in map[string]any, out any) error
+	API *client.Client
 	// Progress receives the description of each step that can take time. It may be nil.
 	Progress func(step string)
 }
@@ -34,61 +27,23 @@ func (c Client) step(format string, args ...any) {
 	}
 }
 
-// wait calls done until it returns true or an error.
-func wait(ctx context.Context, done func() (bool, error)) error {
-	for pause := 50 * time.Millisecond; ; pause = min(2*pause, time.Second) {
-		if ok, err := done(); ok || err != nil {
-			return err
+// settled waits until an instance is running or stopped.
+func (c Client) settled(ctx context.Context, id string) (i *gen.Instance, err error) {
+	err = backoff.Quick.Poll(ctx, func() (bool, error) {
+		out, err := client.Do(ctx, c.API, &gen.DescribeInstancesRequest{InstanceIds: []string{id}})
+		if err != nil {
+			return false, err
 		}
-		if !backoff.Sleep(ctx, pause) {
-			return context.Cause(ctx)
+		if len(out.Reservations) != 1 || *out.Reservations[0].Instances[0].InstanceId != id {
+			return false, fmt.Errorf("the instance %q does not exist", id)
 		}
-	}
-}
 
-// newToken returns a random text for client tokens.
-func newToken() string { return strings.ToLower(rand.Text()[:12]) }
-
-var escapeWildcards = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`).Replace
-
-// filter returns the parameters of a request's first filter.
-func filter(name string, values ...string) []string {
-	params := []string{"Filter.1.Name", name}
-	for n, v := range values {
-		params = append(params, "Filter.1.Value."+strconv.Itoa(n+1), v)
-	}
-	return params
-}
-
-// tagSet is the tags of a resource in a response.
-type tagSet []struct {
-	Key   string `xml:"key"`
-	Value string `xml:"value"`
-}
-
-func (t tagSet) get(key string) string {
-	for _, tag := range t {
-		if tag.Key == key {
-			return tag.Value
+		i = out.Reservations[0].Instances[0]
+		state := client.State(i)
+		if state == "terminated" || state == "shutting-down" {
+			return false, fmt.Errorf("%s is terminated", cmp.Or(client.Name(i), id))
 		}
-	}
-	return ""
-}
-
-// tagParams returns tags as the parameters PREFIX.N.Key and PREFIX.N.Value.
-func tagParams(prefix string, tags map[string]string) (params []string) {
-	for n, key := range slices.Sorted(maps.Keys(tags)) {
-		at := prefix + "." + strconv.Itoa(n+1)
-		params = append(params, at+".Key", key, at+".Value", tags[key])
-	}
-	return params
-}
-
-// tagSpec returns a request's nth tag specification, or nothing if there are no tags.
-func tagSpec(n int, resourceType string, tags map[string]string) []string {
-	if len(tags) == 0 {
-		return nil
-	}
-	at := "TagSpecification." + strconv.Itoa(n)
-	return append(tagParams(at+".Tag", tags), at+".ResourceType", resourceType)
+		return state == "running" || state == "stopped", nil
+	})
+	return i, err
 }

@@ -1,13 +1,17 @@
 package instancesnapshot
 
 import (
+	"cmp"
 	"context"
-	"errors"
+	"crypto/rand"
 	"fmt"
-	"net/http"
+	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/jobs"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // Job is a rollback or a clone on the server.
@@ -33,31 +37,23 @@ type Plan struct {
 	// Effects are sentences for the user to confirm.
 	Effects []string
 
-	action  string
-	request map[string]any
-}
-
-func request(instanceID, snapshotID string) map[string]any {
-	in := map[string]any{"InstanceId": instanceID}
-	if snapshotID != "" {
-		in["SnapshotId"] = snapshotID
-	}
-	return in
+	start func(ctx context.Context, api *client.Client, token *string) (*jobs.Job, error)
 }
 
 // PlanRollback plans a rollback and checks the caller's permissions. An empty snapshotID means the newest snapshot.
 func (c Client) PlanRollback(ctx context.Context, instanceID, snapshotID string) (*Plan, error) {
-	var out struct {
-		Plan
-		SnapshotID string `json:"SnapshotId"`
-		PlanID     string `json:"PlanId"`
-	}
-	if err := c.Jobs(ctx, "PlanRollback", request(instanceID, snapshotID), &out); err != nil {
+	plan, err := client.Do(ctx, c.API, &jobs.PlanRollbackRequest{InstanceId: &instanceID, SnapshotId: ptr.NonZero(snapshotID)})
+	if err != nil {
 		return nil, err
 	}
-	out.action, out.request = "StartRollback", request(instanceID, out.SnapshotID)
-	out.request["PlanId"] = out.PlanID
-	return &out.Plan, nil
+
+	start := func(ctx context.Context, api *client.Client, token *string) (*jobs.Job, error) {
+		out, err := client.Do(ctx, api, &jobs.StartRollbackRequest{
+			InstanceId: &instanceID, SnapshotId: plan.SnapshotId, PlanId: plan.PlanId, ClientToken: token,
+		})
+		return out.Job, err
+	}
+	return &Plan{ptr.Val(plan.SnapshotName), plan.Effects, start}, nil
 }
 
 // PlanClone plans a copy of an instance and checks the caller's permissions. The copy gets the volumes of a snapshot, or their
@@ -67,15 +63,22 @@ func (c Client) PlanClone(ctx context.Context, instanceID, snapshotID, name stri
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{action: "StartClone", request: request(instanceID, snapshotID)}
-	p.request["Name"] = name
-	return p, c.Jobs(ctx, "PlanClone", p.request, p)
+
+	snapshot := ptr.NonZero(snapshotID)
+	start := func(ctx context.Context, api *client.Client, token *string) (*jobs.Job, error) {
+		out, err := client.Do(ctx, api, &jobs.StartCloneRequest{
+			InstanceId: &instanceID, SnapshotId: snapshot, Name: &name, ClientToken: token,
+		})
+		return out.Job, err
+	}
+	plan, err := client.Do(ctx, c.API, &jobs.PlanCloneRequest{InstanceId: &instanceID, SnapshotId: snapshot, Name: &name})
+	return &Plan{Effects: plan.Effects, start: start}, err
 }
 
 // Start begins a plan's job.
 func (c Client) Start(ctx context.Context, p *Plan) (*Job, error) {
-	p.request["ClientToken"] = newToken()
-	return c.job(ctx, p.action, p.request)
+	token := strings.ToLower(rand.Text()[:12])
+	return patiently(ctx, func() (*jobs.Job, error) { return p.start(ctx, c.API, &token) })
 }
 
 // Run begins a plan's job, and waits for its end. The job continues if ctx ends.
@@ -89,9 +92,13 @@ func (c Client) Run(ctx context.Context, p *Plan) (*Job, error) {
 
 // Await waits for a job's end, and returns an error unless it has succeeded.
 func (c Client) Await(ctx context.Context, id string) (j *Job, err error) {
+	get := func() (*jobs.Job, error) {
+		out, err := client.Do(ctx, c.API, &jobs.GetJobRequest{JobId: &id})
+		return out.Job, err
+	}
 	shown := ""
-	err = wait(ctx, func() (bool, error) {
-		if j, err = c.job(ctx, "GetJob", map[string]any{"JobId": id}); err != nil {
+	err = backoff.Quick.Poll(ctx, func() (bool, error) {
+		if j, err = patiently(ctx, get); err != nil {
 			return false, err
 		}
 		if j.Progress != shown && j.Progress != "" {
@@ -113,36 +120,33 @@ func (c Client) Await(ctx context.Context, id string) (j *Job, err error) {
 // serverPatience is how long a call is repeated while no server answers, as during a restart or an election.
 const serverPatience = 2 * time.Minute
 
-// job makes a call that is safe to repeat, and returns its job.
-func (c Client) job(ctx context.Context, action string, in map[string]any) (*Job, error) {
-	var out struct{ Job *Job }
+// patiently makes a call that is safe to repeat, and returns its job.
+func patiently(ctx context.Context, call func() (*jobs.Job, error)) (j *Job, err error) {
 	began := time.Now()
-	err := wait(ctx, func() (bool, error) {
-		err := c.Jobs(ctx, action, in, &out)
-		if refusal, ok := errors.AsType[*apierr.Error](err); ok && refusal.Status < http.StatusInternalServerError || time.Since(began) > serverPatience {
-			return true, err
+	err = backoff.Quick.Poll(ctx, func() (bool, error) {
+		out, err := call()
+		if err != nil && !client.Refused(err) && time.Since(began) < serverPatience {
+			return false, nil
 		}
-		return err == nil, nil
+		return true, cmp.Or(err, client.Convert(out, &j))
 	})
-	return out.Job, err
+	return j, err
 }
 
 // ListJobs returns the jobs of an instance, or all jobs if instanceID is empty. The newest is first.
 func (c Client) ListJobs(ctx context.Context, instanceID string) ([]*Job, error) {
-	in, out := map[string]any{}, struct{ Jobs []*Job }{[]*Job{}}
-	if instanceID != "" {
-		in["Subject"] = instanceID
-	}
-	err := c.Jobs(ctx, "ListJobs", in, &out)
-	return out.Jobs, err
+	out, err := client.Do(ctx, c.API, &jobs.ListJobsRequest{Subject: ptr.NonZero(instanceID)})
+	var all []*Job
+	err = cmp.Or(err, client.Convert(out.Jobs, &all))
+	return all, err
 }
 
 // CancelJob gives up a job that is waiting, or skips an undo that is stuck.
 func (c Client) CancelJob(ctx context.Context, id string) error {
-	return c.Jobs(ctx, "CancelJob", map[string]any{"JobId": id}, nil)
+	return client.Call(ctx, c.API, &jobs.CancelJobRequest{JobId: &id})
 }
 
 // DeleteJob forgets a job that has ended.
 func (c Client) DeleteJob(ctx context.Context, id string) error {
-	return c.Jobs(ctx, "DeleteJob", map[string]any{"JobId": id}, nil)
+	return client.Call(ctx, c.API, &jobs.DeleteJobRequest{JobId: &id})
 }

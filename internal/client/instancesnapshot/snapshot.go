@@ -13,7 +13,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // The tags of a snapshot's image, besides Name.
@@ -45,9 +50,9 @@ type Snapshot struct {
 
 // Disk is one volume in a Snapshot.
 type Disk struct {
-	Device   string `xml:"deviceName" json:"device"`
-	Snapshot string `xml:"ebs>snapshotId" json:"snapshot_id"`
-	GiB      int    `xml:"ebs>volumeSize" json:"size_gib"`
+	Device   string `json:"device"`
+	Snapshot string `json:"snapshot_id"`
+	GiB      int    `json:"size_gib"`
 }
 
 // GiB returns the total size of the snapshot's volumes.
@@ -73,12 +78,12 @@ func (s *Snapshot) usable() error {
 
 // List returns the snapshots of an instance, or of all instances if instanceID is empty. The newest is first.
 func (c Client) List(ctx context.Context, instanceID string) ([]*Snapshot, error) {
-	return c.snapshots(ctx, filter("tag:"+TagSnapshotOf, cmp.Or(escapeWildcards(instanceID), "*")))
+	return c.snapshots(ctx, client.Filter("tag:"+TagSnapshotOf, cmp.Or(client.Literal(instanceID), "*")))
 }
 
 // Get returns the snapshot with an image ID.
 func (c Client) Get(ctx context.Context, id string) (*Snapshot, error) {
-	found, err := c.snapshots(ctx, filter("image-id", escapeWildcards(id)))
+	found, err := c.snapshots(ctx, client.Filter("image-id", client.Literal(id)))
 	if err != nil {
 		return nil, err
 	}
@@ -88,36 +93,26 @@ func (c Client) Get(ctx context.Context, id string) (*Snapshot, error) {
 	return found[0], nil
 }
 
-// image is the part of DescribeImages' response that this package uses.
-type image struct {
-	ID      string    `xml:"imageId"`
-	State   string    `xml:"imageState"`
-	Created time.Time `xml:"creationDate"`
-	Disks   []Disk    `xml:"blockDeviceMapping>item"`
-	Tags    tagSet    `xml:"tagSet>item"`
-}
-
-func (c Client) images(ctx context.Context, params ...string) ([]image, error) {
-	var out struct {
-		Images []image `xml:"imagesSet>item"`
-	}
-	err := c.EC2(ctx, "DescribeImages", &out, params...)
-	return out.Images, err
-}
-
-func (c Client) snapshots(ctx context.Context, params []string) ([]*Snapshot, error) {
-	images, err := c.images(ctx, append(params, "Owner.1", "self")...)
+func (c Client) snapshots(ctx context.Context, filter *gen.Filter) ([]*Snapshot, error) {
+	out, err := client.Do(ctx, c.API, &gen.DescribeImagesRequest{Owners: []string{"self"}, Filters: []*gen.Filter{filter}})
 	if err != nil {
 		return nil, err
 	}
+
 	all := []*Snapshot{}
-	for _, i := range images {
+	for _, i := range out.Images {
 		s := &Snapshot{
-			ID: i.ID, Name: cmp.Or(i.Tags.get("Name"), i.ID), Instance: i.Tags.get(TagSnapshotOf), InstanceName: i.Tags.get(tagInstanceName),
-			Created: i.Created, State: i.State, Disks: i.Disks,
+			ID: *i.ImageId, Name: cmp.Or(client.Tag(i.Tags, "Name"), *i.ImageId), State: ptr.Val(i.State),
+			Instance: client.Tag(i.Tags, TagSnapshotOf), InstanceName: client.Tag(i.Tags, tagInstanceName),
+		}
+		s.Created, _ = time.Parse(time.RFC3339, ptr.Val(i.CreationDate)) // the API has only this format
+		for _, m := range i.BlockDeviceMappings {
+			ebs := ptr.Val(m.Ebs)
+			s.Disks = append(s.Disks, Disk{ptr.Val(m.DeviceName), ptr.Val(ebs.SnapshotId), int(ptr.Val(ebs.VolumeSize))})
 		}
 		all = append(all, s)
 	}
+
 	slices.SortFunc(all, func(a, b *Snapshot) int { return b.Created.Compare(a.Created) })
 	return all, c.addProgress(ctx, all)
 }
@@ -127,28 +122,22 @@ func (c Client) addProgress(ctx context.Context, all []*Snapshot) error {
 	if len(all) == 0 {
 		return nil
 	}
-	type unfinished struct {
-		ID       string `xml:"snapshotId"`
-		State    string `xml:"status"`
-		Reason   string `xml:"statusMessage"`
-		Progress string `xml:"progress"`
-	}
-	var out struct {
-		Snapshots []unfinished `xml:"snapshotSet>item"`
-	}
-	if err := c.EC2(ctx, "DescribeSnapshots", &out, append(filter("status", "pending", "error"), "Owner.1", "self")...); err != nil {
+	out, err := client.Do(ctx, c.API, &gen.DescribeSnapshotsRequest{
+		OwnerIds: []string{"self"}, Filters: []*gen.Filter{client.Filter("status", "pending", "error")},
+	})
+	if err != nil {
 		return err
 	}
 	for _, s := range all {
 		s.Percent = 100
 		for _, x := range out.Snapshots {
-			if !slices.ContainsFunc(s.Disks, func(d Disk) bool { return d.Snapshot == x.ID }) {
+			if !slices.ContainsFunc(s.Disks, func(d Disk) bool { return d.Snapshot == *x.SnapshotId }) {
 				continue
 			}
-			percent, _ := strconv.Atoi(strings.TrimSuffix(x.Progress, "%")) // no number means no progress
+			percent, _ := strconv.Atoi(strings.TrimSuffix(ptr.Val(x.Progress), "%")) // no number means no progress
 			s.Percent = min(s.Percent, percent)
-			if x.State == "error" {
-				s.State, s.Reason = Failed, x.Reason
+			if ptr.Val(x.State) == "error" {
+				s.State, s.Reason = Failed, ptr.Val(x.StateMessage)
 			}
 		}
 	}
@@ -182,35 +171,41 @@ func (c Client) Create(ctx context.Context, instanceID, name string) (string, er
 	if err != nil {
 		return "", err
 	}
-	volumes, err := c.attachedVolumes(ctx, i.ID)
+	attached := []*gen.Filter{client.Filter("attachment.instance-id", instanceID)}
+	volumes, err := client.Do(ctx, c.API, &gen.DescribeVolumesRequest{Filters: attached})
 	if err != nil {
 		return "", err
 	}
-	tags := map[string]string{"Name": name, TagSnapshotOf: i.ID, tagInstanceName: i.name()}
-	for _, v := range volumes {
-		tags[TagVolume+v.Device] = v.origin()
+
+	instanceName := cmp.Or(client.Name(i), instanceID)
+	tags := map[string]string{"Name": name, TagSnapshotOf: instanceID, tagInstanceName: instanceName}
+	for _, v := range volumes.Volumes {
+		for _, a := range v.Attachments {
+			// Images leave CDs out. The origin identifies a volume across rollbacks, which change its ID.
+			if *a.InstanceId == instanceID && !model.IsCDDevice(*a.Device) {
+				tags[TagVolume+*a.Device] = cmp.Or(client.Tag(v.Tags, model.TagOrigin), *v.VolumeId)
+			}
+		}
 	}
+	volumeTags := map[string]string{"Name": fmt.Sprintf("%.100s: %s", instanceName, name), TagSnapshotOf: instanceID}
+
 	// Image names are unique, so the API refuses a second snapshot with this name even if both are requested at once.
 	sum := sha256.Sum256([]byte(name))
-	params := slices.Concat(
-		[]string{"InstanceId", i.ID, "NoReboot", "true", "Name", fmt.Sprintf("snapshot-%s-%x", i.ID, sum[:6])},
-		tagSpec(1, "image", tags),
-		tagSpec(2, "snapshot", map[string]string{"Name": fmt.Sprintf("%.100s: %s", i.name(), name), TagSnapshotOf: i.ID}),
-	)
-	var out struct {
-		ID string `xml:"imageId"`
-	}
-	err = c.EC2(ctx, "CreateImage", &out, params...)
+	out, err := client.Do(ctx, c.API, &gen.CreateImageRequest{
+		InstanceId: &instanceID, NoReboot: new(true), Name: new(fmt.Sprintf("snapshot-%s-%x", instanceID, sum[:6])),
+		TagSpecifications: append(client.TagSpecs("image", tags), client.TagSpecs("snapshot", volumeTags)...),
+	})
 	if apierr.Is(err, "InvalidAMIName.Duplicate") {
-		return "", fmt.Errorf("%s already has a snapshot named %q; choose another name or delete that snapshot", i.name(), name)
+		return "", fmt.Errorf("%s already has a snapshot named %q; choose another name or delete that snapshot",
+			instanceName, name)
 	}
-	return out.ID, err
+	return ptr.Val(out.ImageId), err
 }
 
 // Wait waits until a snapshot is available.
 func (c Client) Wait(ctx context.Context, id string) (s *Snapshot, err error) {
 	reported := -1
-	err = wait(ctx, func() (bool, error) {
+	err = backoff.Quick.Poll(ctx, func() (bool, error) {
 		if s, err = c.Get(ctx, id); err != nil {
 			return false, err
 		}
@@ -231,19 +226,15 @@ func (c Client) Delete(ctx context.Context, id string) error {
 	if _, err := c.Get(ctx, id); err != nil { // never an ordinary image
 		return err
 	}
-	var out struct {
-		Results []struct {
-			ID   string `xml:"snapshotId"`
-			Code string `xml:"returnCode"`
-		} `xml:"deleteSnapshotResultSet>item"`
-	}
-	if err := c.EC2(ctx, "DeregisterImage", &out, "ImageId", id, "DeleteAssociatedSnapshots", "true"); err != nil {
+	out, err := client.Do(ctx, c.API, &gen.DeregisterImageRequest{ImageId: &id, DeleteAssociatedSnapshots: new(true)})
+	if err != nil {
 		return err
 	}
+
 	var kept []string
-	for _, r := range out.Results {
-		if r.Code != "success" {
-			kept = append(kept, r.ID)
+	for _, r := range out.DeleteSnapshotResults {
+		if ptr.Val(r.ReturnCode) != "success" {
+			kept = append(kept, *r.SnapshotId)
 		}
 	}
 	if kept != nil {

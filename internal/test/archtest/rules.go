@@ -47,6 +47,7 @@ var Rules = []Rule{
 	{From: []string{"controlplane/services/..."}, Except: []string{"controlplane/services/servicetest", "controlplane/services/conformance"}, Deny: []string{"controlplane/state/consensus/...", "controlplane/compute/dispatch/...", "controlplane/compute/control/...", "controlplane/api/server/...", "controlplane/cluster/..."},
 		Reason: "an action is a function over a transaction: it never sees leadership, agents or HTTP"},
 	{From: []string{"controlplane/console"}, Deny: []string{"controlplane/services/ec2/...", "controlplane/services/iam/...", "controlplane/api/wire/...", "controlplane/adminapi/...", "controlplane/cluster/..."},
+		Allow:  []string{"controlplane/api/wire/gen/..."},
 		Reason: "the web console uses the API like any client; a second path to the data would need its own permission checks"},
 	{From: []string{"controlplane/compute/lifecycle"}, Deny: []string{"controlplane/services/ec2/...", "controlplane/compute/dispatch/...", "controlplane/compute/control/...", "controlplane/state/consensus/...", "controlplane/api/wire/..."},
 		Reason: "actions, dispatch and control share one implementation of an instance's state changes"},

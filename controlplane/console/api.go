@@ -1,0 +1,158 @@
+package console
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/useragent"
+)
+
+// client returns a client that calls the API's handler with a key, from where a request came. It sends each request
+// only once, because a page is waiting.
+func (c *Console) client(r *http.Request, key auth.Temporary, region string) *client.Client {
+	send := func(call *http.Request, service string, body []byte) (*http.Response, error) {
+		if err := call.Context().Err(); err != nil {
+			return nil, err
+		}
+		from := r.Clone(call.Context())
+		from.Header.Set("X-Amz-Target", call.Header.Get("X-Amz-Target"))
+
+		got := &responseRecorder{header: http.Header{}, code: http.StatusOK}
+		to := apiRequest{call.Method, region, service, call.URL.RequestURI(), call.Header.Get("Content-Type"), body}
+		if err := c.send(got, from, key, to); err != nil {
+			return nil, err
+		}
+		return &http.Response{StatusCode: got.code, Header: got.header, Body: io.NopCloser(&got.body)}, nil
+	}
+	return &client.Client{Region: region, Send: send, Tries: 1}
+}
+
+// asUser returns a client of a request's user.
+func (c *Console) asUser(r *http.Request, region string) *client.Client {
+	return c.client(r, of(r).Temporary, region)
+}
+
+// retrying is asUser for work of many calls, which throttling must not end. The region is in the request's path.
+func (c *Console) retrying(r *http.Request) *client.Client {
+	api := c.asUser(r, r.PathValue("region"))
+	api.Tries = 0
+	return api
+}
+
+// refuse answers with an error. If the error comes from the API, the page gets its status, code and request ID.
+func refuse(w http.ResponseWriter, err error) {
+	status, code, message := http.StatusBadRequest, "", err.Error()
+	if e, ok := errors.AsType[*apierr.Error](err); ok {
+		cause := e.Error()
+		if call, ok := errors.AsType[*client.Error](err); ok {
+			cause = call.Error()
+			w.Header().Set("X-Amzn-Requestid", call.RequestID)
+		}
+		status, code, message = e.Status, e.Code, strings.Replace(message, cause, e.Message, 1)
+	}
+
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
+	answer(w, map[string]string{"code": code, "message": message})
+}
+
+// call passes a page's call on to the API.
+func (c *Console) call(w http.ResponseWriter, r *http.Request) {
+	if r.PathValue("service") == "s3" { // this handler would hold a whole object in memory
+		http.Error(w, "requests for S3 must go to "+prefix+"s3/REGION", http.StatusNotFound)
+		return
+	}
+	body := new(bytes.Buffer)
+	if _, err := body.ReadFrom(http.MaxBytesReader(w, r.Body, maxBody)); err != nil {
+		http.Error(w, err.Error(), http.StatusRequestEntityTooLarge)
+		return
+	}
+	got := &responseRecorder{header: w.Header(), code: http.StatusOK}
+	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
+	to := apiRequest{
+		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"), service: r.PathValue("service"),
+		path: (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(), kind: r.Header.Get("Content-Type"), body: body.Bytes(),
+	}
+	if err := c.send(got, r, of(r).Temporary, to); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+		return
+	}
+	got.send(w, strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"))
+}
+
+// maxBody is the API's own limit.
+const maxBody = 1 << 20
+
+// apiRequest is a request to the API. path may have a query string, and kind is the type of the body.
+type apiRequest struct {
+	method, region, service, path, kind string
+	body                                []byte
+}
+
+// forward sends a form to EC2 as a request's user, in the region of the request's path.
+func (c *Console) forward(w http.ResponseWriter, r *http.Request, form []byte) error {
+	to := apiRequest{http.MethodPost, r.PathValue("region"), "ec2", "/", "application/x-www-form-urlencoded", form}
+	return c.send(w, r, of(r).Temporary, to)
+}
+
+// send makes a request of the API, from where r came; it is signed, unless there is no key.
+func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporary, q apiRequest) error {
+	to, err := http.NewRequestWithContext(r.Context(), q.method, "http://"+r.Host+q.path, bytes.NewReader(q.body))
+	if err != nil {
+		return err
+	}
+	to.RemoteAddr, to.TLS, to.RequestURI = r.RemoteAddr, r.TLS, q.path
+	to.Header.Set("Content-Type", q.kind)
+	if key.Token != "" {
+		to.Header.Set("X-Amz-Security-Token", key.Token)
+	}
+	if target := r.Header.Get("X-Amz-Target"); target != "" {
+		to.Header.Set("X-Amz-Target", target)
+	}
+	if key.AccessKey != "" {
+		if err := (auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}).Sign(to, q.body, c.cfg.Now()); err != nil {
+			return err
+		}
+	}
+	to.Header.Set("User-Agent", strings.TrimSpace(useragent.Console+" "+r.UserAgent()))
+	c.cfg.API.ServeHTTP(w, to)
+	return nil
+}
+
+// responseRecorder is an answer of the API that is for the console itself.
+type responseRecorder struct {
+	header http.Header
+	code   int
+	body   bytes.Buffer
+}
+
+func (k *responseRecorder) Header() http.Header         { return k.header }
+func (k *responseRecorder) Write(b []byte) (int, error) { return k.body.Write(b) }
+func (k *responseRecorder) WriteHeader(code int)        { k.code = code }
+
+// worthPacking is the size from which on an answer is sent packed: a thousand instances are 4 MB, and 0.1 MB then.
+const worthPacking = 4 << 10
+
+// send passes an answer on to a page. Its header is w's.
+func (k *responseRecorder) send(w http.ResponseWriter, packed bool) {
+	if !packed || k.body.Len() < worthPacking {
+		w.WriteHeader(k.code)
+		_, _ = w.Write(k.body.Bytes()) // a browser that left hears nothing
+		return
+	}
+	k.header.Set("Content-Encoding", "gzip")
+	k.header.Del("Content-Length")
+	w.WriteHeader(k.code)
+	z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // the level is one that there is
+	_, _ = z.Write(k.body.Bytes())
+	_ = z.Close()
+}
