@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -28,27 +28,22 @@ const (
 	zoneB     = region + "b"
 )
 
-var client = &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
+var web = &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
 
-func signer(service string) auth.Signer {
-	return auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
+var member = harness.Member
+
+func (m *machine) client() *client.Client {
+	return harness.Client(web, "http://"+m.api(), region, accessKey, secretKey)
 }
 
 // ec2 makes a call that must succeed.
 func (m *machine) ec2(action string, params ...string) string {
 	m.t.Helper()
-	status, body, err := harness.Call(m.t.Context(), client, signer("ec2"), "http://"+m.api(), harness.Form(action, "2016-11-15", params...))
-	if err != nil || status != http.StatusOK {
-		m.t.Fatalf("%s %v on %s: %d %s %v", action, params, m.name, status, body, err)
+	response, err := harness.Call(m.t.Context(), m.client(), action, params...)
+	if err != nil {
+		m.t.Fatalf("%v on %s: %v", params, m.name, err)
 	}
-	return string(body)
-}
-
-// member returns the text of the first element with a name.
-func member(answer, name string) string {
-	_, rest, _ := strings.Cut(answer, "<"+name+">")
-	value, _, _ := strings.Cut(rest, "</"+name+">")
-	return value
+	return response
 }
 
 // until repeats a call until its answer has a text.
@@ -63,20 +58,17 @@ func (m *machine) until(text, action string, params ...string) {
 	})
 }
 
-func (m *machine) describe(instance string) string {
+func (m *machine) describe(instance string) harness.Instance {
 	m.t.Helper()
-	return m.ec2("DescribeInstances", "InstanceId.1", instance)
-}
-
-func (m *machine) state(instance string) string {
-	m.t.Helper()
-	return member(member(m.describe(instance), "instanceState"), "name")
+	all, err := harness.Describe(m.t.Context(), m.client(), instance)
+	must(m.t, err)
+	return all[0]
 }
 
 func (m *machine) wantState(instance, want string) {
 	m.t.Helper()
-	if got := m.state(instance); got != want {
-		m.t.Fatalf("%s is %s, want %s: %s", instance, got, want, member(m.describe(instance), "stateReason"))
+	if got := m.describe(instance); got.State != want {
+		m.t.Fatalf("%s is %s, want %s: %s", instance, got.State, want, got.Reason)
 	}
 }
 
@@ -84,8 +76,8 @@ func (m *machine) wantState(instance, want string) {
 func (m *machine) volumesOf(instance string) map[string]string {
 	m.t.Helper()
 	out := map[string]string{}
-	for _, item := range strings.Split(member(m.describe(instance), "blockDeviceMapping"), "<item>")[1:] {
-		out[member(item, "deviceName")] = member(item, "volumeId")
+	for _, d := range m.describe(instance).Disks {
+		out[d.Device] = d.Volume
 	}
 	return out
 }
@@ -123,10 +115,10 @@ func (m *machine) guest(instance, command string) string {
 	m.t.Helper()
 	var c net.Conn
 	testkit.Wait(m.t, patience, "the shell of "+instance, func() bool {
-		if state := m.state(instance); state != "pending" && state != "running" {
+		if state := m.describe(instance).State; state != "pending" && state != "running" {
 			m.wantState(instance, "running")
 		}
-		if address := member(m.describe(instance), "ipAddress"); address != "" {
+		if address := m.describe(instance).Public; address != "" {
 			c, _ = net.DialTimeout("tcp", address+":2323", time.Second)
 		}
 		return c != nil

@@ -47,7 +47,7 @@ func (d disaster) run(t *testing.T) (volumes []string) {
 	wantRunning := old.scribble(running) // the restore needs blocks of both backups
 	old.backUp()
 	old.scribble(running) // is lost
-	before := old.describe(running)
+	before := old.ec2("DescribeInstances", "InstanceId.1", running)
 	old.destroy()
 	if d.loseStorage != nil {
 		d.loseStorage()
@@ -59,8 +59,9 @@ func (d disaster) run(t *testing.T) (volumes []string) {
 	m.up()
 	m.wantState(stopped, "stopped")
 	m.wantSums(running, wantRunning)
+	after := m.ec2("DescribeInstances", "InstanceId.1", running)
 	for _, name := range []string{"privateIpAddress", "ipAddress", "macAddress", "imageId"} {
-		if got, want := member(m.describe(running), name), member(before, name); got != want || want == "" {
+		if got, want := member(after, name), member(before, name); got != want || want == "" {
 			t.Errorf("%s of %s is %q, want %q", name, running, got, want)
 		}
 	}

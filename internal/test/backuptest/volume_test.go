@@ -2,20 +2,20 @@ package backuptest
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
-	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // These helpers fill and read volumes of 1 GiB without booting a guest.
@@ -43,43 +43,33 @@ type disk struct {
 // disks are the volumes of a cloud at one time, by their ids. Their Blocks are replaced, never changed.
 type disks map[string]disk
 
-// rest sends a signed request to a REST service.
-func (m *machine) rest(service, method, path string, body []byte, headers ...string) []byte {
-	m.t.Helper()
-	req, err := http.NewRequestWithContext(m.t.Context(), method, "http://"+m.api()+path, bytes.NewReader(body))
-	must(m.t, err)
-	for pair := range slices.Chunk(headers, 2) {
-		req.Header.Set(pair[0], pair[1])
-	}
-	must(m.t, signer(service).Sign(req, body, time.Now()))
-	resp, err := client.Do(req)
-	must(m.t, err)
-	defer resp.Body.Close()
-	out, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode/100 != 2 {
-		m.t.Fatalf("%s %s: %s %s %v", method, path, resp.Status, out, err)
-	}
-	return out
-}
-
 // newVolume makes a volume of an uploaded snapshot. The host must have --volumes-at-once=false: the volume then has all
 // its data in its own file, and the snapshot is deleted.
 func (m *machine) newVolume(d disk) string {
 	m.t.Helper()
-	var upload struct{ SnapshotId string }
-	start := fmt.Appendf(nil, `{"VolumeSize": 1, "Encrypted": %t}`, d.Encrypted)
-	must(m.t, json.Unmarshal(m.rest("ebs", http.MethodPost, "/snapshots", start, "Content-Type", "application/json"), &upload))
+
+	// Older releases also get this request, so it has no client token.
+	start := harness.Raw{Service: "ebs", Path: "/snapshots", Header: http.Header{"Content-Type": {"application/json"}},
+		Body: fmt.Sprintf(`{"VolumeSize": 1, "Encrypted": %t}`, d.Encrypted)}
+	api, started := m.client(), new(ebs.StartSnapshotResponse)
+	response, err := start.Call(m.t.Context(), api)
+	must(m.t, cmp.Or(err, client.Decode(ebs.Service, "StartSnapshot", nil, []byte(response), started)))
+
+	upload := started.SnapshotId
 	for index, name := range d.Blocks {
 		sum := sha256.Sum256(blockOf(name))
-		m.rest("ebs", http.MethodPut, fmt.Sprintf("/snapshots/%s/blocks/%d", upload.SnapshotId, index), blockOf(name), "x-amz-Data-Length", strconv.Itoa(blockSize),
-			"x-amz-Checksum", base64.StdEncoding.EncodeToString(sum[:]), "x-amz-Checksum-Algorithm", "SHA256")
+		harness.Must(m.t, api, &ebs.PutSnapshotBlockRequest{
+			SnapshotId: upload, BlockIndex: new(int64(index)), BlockData: blockOf(name), DataLength: new(int64(blockSize)),
+			Checksum: new(base64.StdEncoding.EncodeToString(sum[:])), ChecksumAlgorithm: new("SHA256"),
+		})
 	}
-	m.rest("ebs", http.MethodPost, "/snapshots/completion/"+upload.SnapshotId, nil, "x-amz-ChangedBlocksCount", strconv.Itoa(len(d.Blocks)))
-	m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", upload.SnapshotId)
-	volume := member(m.ec2("CreateVolume", "AvailabilityZone", zoneA, "SnapshotId", upload.SnapshotId), "volumeId")
+	harness.Must(m.t, api, &ebs.CompleteSnapshotRequest{SnapshotId: upload, ChangedBlocksCount: new(int64(len(d.Blocks)))})
+
+	m.until("<status>completed<", "DescribeSnapshots", "SnapshotId.1", *upload)
+	volume := member(m.ec2("CreateVolume", "AvailabilityZone", zoneA, "SnapshotId", *upload), "volumeId")
 	m.until("<status>available<", "DescribeVolumes", "VolumeId.1", volume)
 	m.ec2("DeleteSnapshot", "SnapshotId", m.snapshot(volume)) // a volume gets its file when it is first used
-	m.ec2("DeleteSnapshot", "SnapshotId", upload.SnapshotId)
+	m.ec2("DeleteSnapshot", "SnapshotId", *upload)
 	return volume
 }
 
@@ -134,20 +124,14 @@ func (m *machine) wantDisk(volume string, want disk) {
 
 func (m *machine) wantSnapshot(snapshot string, want content) {
 	m.t.Helper()
-	var list struct {
-		Blocks []struct {
-			BlockIndex int
-			BlockToken string
-		}
-	}
-	must(m.t, json.Unmarshal(m.rest("ebs", http.MethodGet, "/snapshots/"+snapshot+"/blocks", nil), &list))
+	list := harness.Must(m.t, m.client(), &ebs.ListSnapshotBlocksRequest{SnapshotId: &snapshot})
 	if len(list.Blocks) != len(want) {
 		m.t.Fatalf("%s has %d blocks, want %d", snapshot, len(list.Blocks), len(want))
 	}
 	for _, b := range list.Blocks {
-		got := m.rest("ebs", http.MethodGet, fmt.Sprintf("/snapshots/%s/blocks/%d?blockToken=%s", snapshot, b.BlockIndex, url.QueryEscape(b.BlockToken)), nil)
-		if !bytes.Equal(got, blockOf(want[b.BlockIndex])) {
-			m.t.Fatalf("block %d of %s has the wrong content", b.BlockIndex, snapshot)
+		in := &ebs.GetSnapshotBlockRequest{SnapshotId: &snapshot, BlockIndex: b.BlockIndex, BlockToken: b.BlockToken}
+		if got := harness.Must(m.t, m.client(), in); !bytes.Equal(got.BlockData, blockOf(want[int(*b.BlockIndex)])) {
+			m.t.Fatalf("block %d of %s has the wrong content", *b.BlockIndex, snapshot)
 		}
 	}
 }

@@ -15,11 +15,15 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/monitor/alarm"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/monitor/telemetry"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // served is what wrk has seen, as medians of some rounds.
@@ -38,36 +42,40 @@ func throughBalancer(ours, baseline string, of func(served) float64) func(contex
 }
 
 // balancerNode is the first of a load balancer.
-type balancerNode struct {
-	ENI     string `xml:"networkInterfaceId"`
-	Private string `xml:"privateIpAddress"`
-	Public  string `xml:"association>publicIp"`
-}
+type balancerNode struct{ ENI, Private, Public string }
 
 // balancer makes one that forwards to an address, or without one answers by itself: emulated guests would be the limit.
 func (c *cloud) balancer(ctx context.Context, name, kind, protocol, to string) (_ balancerNode, err error) {
-	var out struct {
-		Subnet   string         `xml:"subnetSet>item>subnetId"`
-		VPC      string         `xml:"subnetSet>item>vpcId"`
-		Balancer string         `xml:"CreateLoadBalancerResult>LoadBalancers>member>LoadBalancerArn"`
-		Group    string         `xml:"CreateTargetGroupResult>TargetGroups>member>TargetGroupArn"`
-		Nodes    []balancerNode `xml:"networkInterfaceSet>item"`
+	call := func(action string, params ...string) string {
+		response, failed := harness.Call(ctx, c.api(), action, params...)
+		err = cmp.Or(err, failed)
+		return response
 	}
-	call := func(action string, params ...string) { err = cmp.Or(err, c.call(ctx, &out, action, params...)) }
-	call("DescribeSubnets")
-	call("elb:CreateLoadBalancer", "Name", name, "Type", kind, "Subnets.member.1", out.Subnet)
+	const elb = "elasticloadbalancing:"
+	subnets := call("DescribeSubnets")
+	subnet, vpc := harness.Member(subnets, "subnetId"), harness.Member(subnets, "vpcId")
+	made := call(elb+"CreateLoadBalancer", "Name", name, "Type", kind, "Subnets.member.1", subnet)
+
 	const action = "DefaultActions.member.1."
 	does := []string{action + "Type", "fixed-response", action + "FixedResponseConfig.StatusCode", "200"}
 	if to != "" {
-		call("elb:CreateTargetGroup", "Name", name, "Protocol", protocol, "Port", "80", "VpcId", out.VPC, "TargetType", "ip")
-		call("elb:RegisterTargets", "TargetGroupArn", out.Group, "Targets.member.1.Id", to)
-		does = []string{action + "Type", "forward", action + "TargetGroupArn", out.Group}
+		group := harness.Member(call(elb+"CreateTargetGroup",
+			"Name", name, "Protocol", protocol, "Port", "80", "VpcId", vpc, "TargetType", "ip"), "TargetGroupArn")
+		call(elb+"RegisterTargets", "TargetGroupArn", group, "Targets.member.1.Id", to)
+		does = []string{action + "Type", "forward", action + "TargetGroupArn", group}
 	}
-	call("elb:CreateListener", append(does, "LoadBalancerArn", out.Balancer, "Protocol", protocol, "Port", "80")...)
-	if call("DescribeNetworkInterfaces", "Filter.1.Name", "description", "Filter.1.Value.1", "*/"+name+"/*"); err != nil {
+	arn := harness.Member(made, "LoadBalancerArn")
+	call(elb+"CreateListener", append(does, "LoadBalancerArn", arn, "Protocol", protocol, "Port", "80")...)
+
+	in := &gen.DescribeNetworkInterfacesRequest{Filters: []*gen.Filter{client.Filter("description", "*/"+name+"/*")}}
+	out, failed := client.Do(ctx, c.api(), in)
+	if err := cmp.Or(err, failed); err != nil {
 		return balancerNode{}, err
 	}
-	return out.Nodes[0], command(ctx, "curl", "-sf", "--noproxy", "*", "--max-time", "2", "--retry", "30", "--retry-delay", "1", "--retry-all-errors", out.Nodes[0].Public)
+	eni := out.NetworkInterfaces[0]
+	node := balancerNode{*eni.NetworkInterfaceId, *eni.PrivateIpAddress, ptr.Val(ptr.Val(eni.Association).PublicIp)}
+	return node, command(ctx, "curl", "-sf", "--noproxy", "*", "--max-time", "2",
+		"--retry", "30", "--retry-delay", "1", "--retry-all-errors", node.Public)
 }
 
 func (c *cloud) balance(ctx context.Context) error {

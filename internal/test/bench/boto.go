@@ -12,13 +12,10 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
-
-	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // errLeftOut is the error of a bench whose other side is not on this machine.
@@ -104,23 +101,13 @@ func withBoto(ctx context.Context, fn func(*botoSide) error) error {
 	if err := hasPython(ctx, "boto3"); err != nil {
 		return err
 	}
-	return scratch(func(dir string) (err error) {
-		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
-			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "4096", "--sim-memory", "8192G", "--log-level", "warn",
-		}}
-		if err := harness.Build(ctx, c.bin); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.down()) }()
-		if err := c.up(); err != nil {
-			return err
-		}
+	return withSimulatedCloud(ctx, func(c *cloud) error {
 		l, err := newLauncher(ctx, c, botoInstances)
 		if err != nil {
 			return err
 		}
 		return fn(&botoSide{"http://" + c.address, l.image, l.subnets[0]})
-	})
+	}, "--sim-vcpus", "4096", "--sim-memory", "8192G")
 }
 
 // botoAlone compares a client's calls of Mica with the same client's calls of a server that answers them at once: as many

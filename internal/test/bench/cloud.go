@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -130,26 +131,26 @@ func (c *cloud) mica(ctx context.Context, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), err
 }
 
-// call makes a signed call of an action and decodes the answer.
-func (c *cloud) call(ctx context.Context, out any, action string, params ...string) error {
-	signer, version := c.signer, "2016-11-15"
-	if name, ok := strings.CutPrefix(action, "elb:"); ok {
-		signer.Service, version, action = "elasticloadbalancing", "2015-12-01", name
-	}
-	status, b, err := harness.Call(ctx, http.DefaultClient, signer, "http://"+c.address, harness.Form(action, version, params...))
-	if err != nil {
-		return err
-	}
-	if status != http.StatusOK {
-		return fmt.Errorf("%s: %d: %s", action, status, b)
-	}
-	if out == nil {
-		return nil
-	}
-	return xml.Unmarshal(b, out)
+func (c *cloud) api() *client.Client {
+	return harness.Client(http.DefaultClient, "http://"+c.address, c.signer.Region, c.signer.AccessKey, c.signer.Secret)
 }
 
-// instance is what the benches read of one.
+// call calls an action as harness.Call does, and decodes the response unless out is nil.
+func (c *cloud) call(ctx context.Context, out any, action string, params ...string) error {
+	response, err := harness.Call(ctx, c.api(), action, params...)
+	if err != nil || out == nil {
+		return err
+	}
+	return xml.Unmarshal([]byte(response), out)
+}
+
+// get calls an action, and returns one element of the response.
+func (c *cloud) get(ctx context.Context, element, action string, params ...string) (string, error) {
+	response, err := harness.Call(ctx, c.api(), action, params...)
+	return harness.Member(response, element), err
+}
+
+// instance has only what the benchmarks read. Decoding all of a generated type would add to the times that they measure.
 type instance struct {
 	ID      string `xml:"instanceId"`
 	State   string `xml:"instanceState>name"`

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/clustertest"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // failover kills the leader of three servers, again and again, and returns how long it
@@ -55,7 +56,7 @@ func firstWrite(t testing.TB, c *clustertest.Cluster, without *clustertest.Proce
 				_, f := s.Call(call, "CreateKeyPair", "KeyName", name+"-"+s.Name, "KeyType", "ed25519")
 				end()
 				// A write whose fate was not known, and which is found to be done, is done.
-				if f == nil || f.Code == "InvalidKeyPair.Duplicate" {
+				if f == nil || harness.Code(f) == "InvalidKeyPair.Duplicate" {
 					done <- nil
 					return
 				}

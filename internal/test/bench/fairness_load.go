@@ -135,7 +135,7 @@ func (c *cloud) overload(ctx context.Context, worst []costly, image string, full
 	return nil
 }
 
-var tryLater = regexp.MustCompile(`: 503: |RequestLimitExceeded|Throttling`)
+var tryLater = regexp.MustCompile(`\b503: |RequestLimitExceeded|Throttling`)
 
 // fillQuotas creates resources until each kind is refused for a limit. The secrets fill the quota on stored bytes.
 func (c *cloud) fillQuotas(ctx context.Context, image string) error {

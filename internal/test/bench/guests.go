@@ -206,12 +206,10 @@ func sshBanner(ctx context.Context, _ bool) (ours, baseline float64, err error) 
 
 // openGroup makes a group that lets SSH in.
 func (c *cloud) openGroup(ctx context.Context) (string, error) {
-	var out struct {
-		ID string `xml:"groupId"`
-	}
-	if err := c.call(ctx, &out, "CreateSecurityGroup", "GroupName", "ssh", "GroupDescription", "bench"); err != nil {
+	id, err := c.get(ctx, "groupId", "CreateSecurityGroup", "GroupName", "ssh", "GroupDescription", "bench")
+	if err != nil {
 		return "", err
 	}
-	return out.ID, c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupId", out.ID, "IpPermissions.1.IpProtocol", "tcp",
+	return id, c.call(ctx, nil, "AuthorizeSecurityGroupIngress", "GroupId", id, "IpPermissions.1.IpProtocol", "tcp",
 		"IpPermissions.1.FromPort", "22", "IpPermissions.1.ToPort", "22", "IpPermissions.1.IpRanges.1.CidrIp", "0.0.0.0/0")
 }

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // A user of five groups has ten policies of each, and a policy 20 statements.
@@ -22,17 +22,7 @@ const (
 
 // rights launches an instance and describes it, as a user with 50 policies and as the account's root, who is asked for none.
 func rights(ctx context.Context, quick bool) (ours, baseline float64, err error) {
-	err = scratch(func(dir string) (err error) {
-		c := &cloud{dir: dir, bin: filepath.Join(dir, "mica"), signer: signer, sim: []string{
-			"--hypervisor", "sim", "--sim-hosts", "4", "--sim-vcpus", "1024", "--sim-memory", "2048G", "--pprof", "--log-level", "warn",
-		}}
-		if err := harness.Build(ctx, c.bin); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.down()) }()
-		if err := c.up(); err != nil {
-			return err
-		}
+	err = withSimulatedCloud(ctx, func(c *cloud) error {
 		root, err := newLauncher(ctx, c, 0)
 		if err != nil {
 			return err
@@ -52,7 +42,7 @@ func rights(ctx context.Context, quick bool) (ours, baseline float64, err error)
 		userTakes, rootTakes, err := turns(rounds, side(user), side(root))
 		ours, baseline = 1/userTakes, 1/rootTakes
 		return err
-	})
+	}, "--sim-vcpus", "1024", "--sim-memory", "2048G", "--pprof")
 	return ours, baseline, err
 }
 
@@ -78,40 +68,34 @@ func (l *launcher) pairs(ctx context.Context, span time.Duration) (time.Duration
 
 // user makes a user who may do what the bench does by the last statement of the last policy, and has as sign for them.
 func (c *cloud) user(ctx context.Context, as *cloud) error {
-	iam := *c
-	iam.signer.Service = "iam"
-	do := func(out any, action string, params ...string) error {
-		return iam.call(ctx, out, action, append(params, "Version", "2010-05-08")...)
-	}
-	if err := do(nil, "CreateUser", "UserName", "amy"); err != nil {
+	api, amy := c.api(), new("amy")
+	if err := client.Call(ctx, api, &iam.CreateUserRequest{UserName: amy}); err != nil {
 		return err
 	}
+
 	for g := range rightsGroups {
 		group := "g" + strconv.Itoa(g)
-		if err := errors.Join(do(nil, "CreateGroup", "GroupName", group), do(nil, "AddUserToGroup", "GroupName", group, "UserName", "amy")); err != nil {
+		if err := errors.Join(client.Call(ctx, api, &iam.CreateGroupRequest{GroupName: &group}),
+			client.Call(ctx, api, &iam.AddUserToGroupRequest{GroupName: &group, UserName: amy})); err != nil {
 			return err
 		}
 		for p := range rightsPolicies {
-			var made struct {
-				ARN string `xml:"CreatePolicyResult>Policy>Arn"`
+			name, document := fmt.Sprintf("%s-%d", group, p), rightsDocument(g*rightsPolicies+p)
+			made, err := client.Do(ctx, api, &iam.CreatePolicyRequest{PolicyName: &name, PolicyDocument: &document})
+			if err == nil {
+				err = client.Call(ctx, api, &iam.AttachGroupPolicyRequest{GroupName: &group, PolicyArn: made.Policy.Arn})
 			}
-			name := fmt.Sprintf("%s-%d", group, p)
-			if err := do(&made, "CreatePolicy", "PolicyName", name, "PolicyDocument", rightsDocument(g*rightsPolicies+p)); err != nil {
-				return err
-			}
-			if err := do(nil, "AttachGroupPolicy", "GroupName", group, "PolicyArn", made.ARN); err != nil {
+			if err != nil {
 				return err
 			}
 		}
 	}
-	var key struct {
-		ID     string `xml:"CreateAccessKeyResult>AccessKey>AccessKeyId"`
-		Secret string `xml:"CreateAccessKeyResult>AccessKey>SecretAccessKey"`
-	}
-	if err := do(&key, "CreateAccessKey", "UserName", "amy"); err != nil {
+
+	key, err := client.Do(ctx, api, &iam.CreateAccessKeyRequest{UserName: amy})
+	if err != nil {
 		return err
 	}
-	as.signer.AccessKey, as.signer.Secret = key.ID, key.Secret
+	as.signer.AccessKey, as.signer.Secret = *key.AccessKey.AccessKeyId, *key.AccessKey.SecretAccessKey
 	return nil
 }
 

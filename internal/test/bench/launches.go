@@ -161,20 +161,16 @@ func newLauncher(ctx context.Context, c *cloud, n int) (*launcher, error) {
 	if l.image, err = c.mica(ctx, "image", "import", disk, "--name", "bench", "--root-size", "1"); err != nil {
 		return nil, fmt.Errorf("import an image: %w", err)
 	}
-	var vpc struct {
-		ID string `xml:"vpc>vpcId"`
-	}
-	if err := c.call(ctx, &vpc, "CreateVpc", "CidrBlock", "10.0.0.0/16"); err != nil {
+	vpc, err := c.get(ctx, "vpcId", "CreateVpc", "CidrBlock", "10.0.0.0/16")
+	if err != nil {
 		return nil, err
 	}
 	for i := range 4 {
-		var subnet struct {
-			ID string `xml:"subnet>subnetId"`
-		}
-		if err := c.call(ctx, &subnet, "CreateSubnet", "VpcId", vpc.ID, "CidrBlock", fmt.Sprintf("10.0.%d.0/18", 64*i)); err != nil {
+		subnet, err := c.get(ctx, "subnetId", "CreateSubnet", "VpcId", vpc, "CidrBlock", fmt.Sprintf("10.0.%d.0/18", 64*i))
+		if err != nil {
 			return nil, err
 		}
-		l.subnets = append(l.subnets, subnet.ID)
+		l.subnets = append(l.subnets, subnet)
 	}
 	for n > 0 {
 		k := min(n, 250)

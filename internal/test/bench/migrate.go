@@ -13,13 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/test/harness"
 )
-
-var labSigner = auth.Signer{AccessKey: "AKIABENCHBENCHBENCH0", Secret: "bench", Region: "eu-central-1", Service: "ec2"}
 
 // pauseBar is the pause that a live migration may cost.
 const pauseBar = 500 * time.Millisecond
@@ -73,7 +70,7 @@ func moveLab(ctx context.Context, dir string) (*lab.Lab, error) {
 	s := lab.Spec{
 		Name: "b" + strconv.FormatInt(int64(n), 36), Binary: filepath.Join(dir, "mica"), Servers: 1, Hosts: 2, Region: "eu-central-1", Lease: time.Minute, Accel: string(mode),
 		Range: netip.MustParsePrefix(fmt.Sprintf("10.%d.%d.0/23", 128+n%100, n/100%128*2)),
-		Flags: []string{"--root-access-key", labSigner.AccessKey, "--root-secret-key", labSigner.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
+		Flags: []string{"--root-access-key", signer.AccessKey, "--root-secret-key", signer.Secret, "--throttle=false", "--instance-types", types, "--cpu-overcommit", "32"},
 	}
 	if err := harness.Build(ctx, s.Binary); err != nil {
 		return nil, err
@@ -101,7 +98,7 @@ func launchIn(ctx context.Context, l *lab.Lab) (*moving, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &cloud{address: strings.TrimPrefix(l.Spec.Endpoint(l.Spec.Nodes()[0]), "http://"), signer: labSigner}
+	c := &cloud{address: strings.TrimPrefix(l.Spec.Endpoint(l.Spec.Nodes()[0]), "http://"), signer: signer}
 	group, err := c.openGroup(ctx)
 	if err != nil {
 		return nil, err

@@ -8,10 +8,11 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // prepared is a client that makes one call again and again over a connection of its own, and costs the machine next to nothing:
@@ -27,10 +28,7 @@ type prepared struct {
 }
 
 func (c *cloud) prepare(action string, params ...string) (*prepared, error) {
-	form := url.Values{"Action": {action}, "Version": {"2016-11-15"}}
-	for i := 0; i+1 < len(params); i += 2 {
-		form.Set(params[i], params[i+1])
-	}
+	form := harness.Form(action, "2016-11-15", params...)
 	conn, err := net.Dial("tcp", c.address)
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -13,7 +12,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/test/harness"
 )
 
@@ -38,12 +36,7 @@ func withSimulatedCloud(ctx context.Context, fn func(*cloud) error, settings ...
 
 // callJSON calls an action of a JSON protocol, such as secretsmanager.CreateSecret.
 func (c *cloud) callJSON(ctx context.Context, service, target, body string) error {
-	as := auth.Signer{AccessKey: c.signer.AccessKey, Secret: c.signer.Secret, Region: c.signer.Region, Service: service}
-	header := http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {target}}
-	status, answer, err := harness.Post(ctx, http.DefaultClient, as, "http://"+c.address, header, body)
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%s: %d: %s", target, status, answer)
-	}
+	_, err := harness.JSON(service, target, body).Call(ctx, c.api())
 	return err
 }
 

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // fromSnapshot times how long it takes until a guest has read the end of a new volume, which is made of a snapshot of 100 GiB and of
@@ -41,13 +43,11 @@ type snapshotGuest struct {
 
 // volume makes one and gives it to the guest.
 func (g snapshotGuest) volume(ctx context.Context, params ...string) (id string, err error) {
-	var made struct {
-		ID string `xml:"volumeId"`
-	}
-	if err := g.call(ctx, &made, "CreateVolume", append([]string{"AvailabilityZone", g.signer.Region + "a"}, params...)...); err != nil {
+	id, err = g.get(ctx, "volumeId", "CreateVolume", append(params, "AvailabilityZone", g.signer.Region+"a")...)
+	if err != nil {
 		return "", err
 	}
-	return made.ID, g.call(ctx, nil, "AttachVolume", "VolumeId", made.ID, "InstanceId", g.ID, "Device", "/dev/sdf")
+	return id, g.call(ctx, nil, "AttachVolume", "VolumeId", id, "InstanceId", g.ID, "Device", "/dev/sdf")
 }
 
 // drop takes a volume from the guest and deletes it.
@@ -63,13 +63,11 @@ func (c *cloud) until(ctx context.Context, action, name, id, word string, then f
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	for {
-		var out struct {
-			Text string `xml:",innerxml"`
-		}
-		if err := c.call(ctx, &out, action, name, id); err != nil {
+		response, err := harness.Call(ctx, c.api(), action, name, id)
+		if err != nil {
 			return err
 		}
-		if strings.Contains(out.Text, word) {
+		if strings.Contains(response, word) {
 			return then()
 		}
 		time.Sleep(50 * time.Millisecond)
@@ -85,13 +83,10 @@ func (g snapshotGuest) snapshot(ctx context.Context, gib int) (id string, err er
 	if _, err := g.sh(ctx, v, fmt.Sprintf("echo end | dd of=$d bs=1M seek=%d conv=fsync 2>/dev/null", gib<<10-1)); err != nil {
 		return "", err
 	}
-	var made struct {
-		ID string `xml:"snapshotId"`
-	}
-	if err := g.call(ctx, &made, "CreateSnapshot", "VolumeId", v); err != nil {
+	if id, err = g.get(ctx, "snapshotId", "CreateSnapshot", "VolumeId", v); err != nil {
 		return "", err
 	}
-	return made.ID, g.until(ctx, "DescribeSnapshots", "SnapshotId.1", made.ID, "<status>completed</status>", func() error { return g.drop(ctx, v) })
+	return id, g.until(ctx, "DescribeSnapshots", "SnapshotId.1", id, "<status>completed</status>", func() error { return g.drop(ctx, v) })
 }
 
 // use times a new volume of a snapshot until the guest has read its end.

@@ -1,10 +1,10 @@
 package clustertest
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -18,13 +18,13 @@ func TestEveryServerFindsAllCalls(t *testing.T) {
 			t.Fatal(f)
 		}
 	}
+	lookup := harness.JSON("cloudtrail", "com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101.LookupEvents", "{}")
 	allFind := func() {
 		for _, asked := range c.Servers {
 			for _, s := range c.Servers {
 				testkit.Wait(t, patience, asked.Name+" to find the call at "+s.Name, func() bool {
-					return strings.Contains(asked.post("cloudtrail", "{}", http.Header{
-						"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101.LookupEvents"},
-					}), "by-"+s.Name)
+					events, _ := lookup.Call(t.Context(), asked.API()) // an error is tried again
+					return strings.Contains(events, "by-"+s.Name)
 				})
 			}
 		}

@@ -1,13 +1,11 @@
 package clustertest
 
 import (
-	"io"
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -16,20 +14,10 @@ func (p *Process) awaitS3(status int, method, path, body string) string {
 	p.t.Helper()
 	var answer []byte
 	testkit.Wait(p.t, patience, p.Name+" to answer "+method+" "+path+" with "+http.StatusText(status), func() bool {
-		r, err := http.NewRequest(method, "http://"+p.HTTP+path, strings.NewReader(body))
-		if err == nil {
-			err = auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "s3"}.Sign(r, []byte(body), time.Now())
-		}
-		if err != nil {
-			p.t.Fatal(err)
-		}
-		resp, err := http.DefaultClient.Do(r)
-		if err != nil {
-			return false
-		}
-		defer resp.Body.Close()
-		answer, err = io.ReadAll(resp.Body)
-		return err == nil && resp.StatusCode == status
+		request := harness.Raw{Service: "s3", Method: method, Path: path, Body: body}
+		got, text, err := request.Send(p.t.Context(), p.API())
+		answer = text
+		return err == nil && got == status
 	})
 	return string(answer)
 }

@@ -2,84 +2,86 @@ package clustertest
 
 import (
 	"context"
-	"encoding/xml"
-	"fmt"
 	"net/http"
 	"strings"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
-// Failure is an answer that is no success, or no answer at all.
-type Failure struct {
-	Code string // of EC2; empty: nobody knows what became of it
-	Text string
+// certain reports whether an error says that nothing was done.
+func certain(err error) bool {
+	code := harness.Code(err)
+	return code != "" && code != "InternalError" && code != "ServiceUnavailable"
 }
 
-// Error implements error.
-func (f *Failure) Error() string { return f.Code + ": " + f.Text }
+var web = &http.Client{Timeout: 40 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 128}}
 
-// Certain reports whether the failure says that nothing was done.
-func (f *Failure) Certain() bool {
-	return f.Code != "" && f.Code != "InternalError" && f.Code != "ServiceUnavailable"
+// API returns a client of a server.
+func (p *Process) API() *client.Client {
+	return harness.Client(web, "http://"+p.HTTP, region, accessKey, secretKey)
 }
 
-var client = &http.Client{Timeout: 40 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 128}}
-
-// Call makes a signed call of an EC2 action on a server.
-func (p *Process) Call(ctx context.Context, action string, params ...string) (string, *Failure) {
-	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: "ec2"}
-	status, b, err := harness.Call(ctx, client, signer, "http://"+p.HTTP, harness.Form(action, "2016-11-15", params...))
-	if err != nil {
-		return "", &Failure{Text: err.Error()}
-	}
-	if status != http.StatusOK {
-		var e struct {
-			Code    string `xml:"Errors>Error>Code"`
-			Message string `xml:"Errors>Error>Message"`
-		}
-		if err := xml.Unmarshal(b, &e); err != nil || e.Code == "" {
-			return "", &Failure{Text: fmt.Sprintf("%s: %s", http.StatusText(status), b)}
-		}
-		return "", &Failure{Code: e.Code, Text: e.Message}
-	}
-	return string(b), nil
+// Call calls an EC2 action on a server, once.
+func (p *Process) Call(ctx context.Context, action string, params ...string) (string, error) {
+	return harness.Call(ctx, p.API(), action, params...)
 }
 
-// Must makes a call that must work in the end: a cluster on a slow machine may have to elect
-// a leader meanwhile. That an earlier try made the thing already is as good.
-func (p *Process) Must(action string, params ...string) (body string) {
+// insist repeats a call that must work in the end, because a cluster on a slow machine may have to elect a leader.
+// It also accepts that an earlier try has created the resource.
+func (p *Process) insist(action string, call func() error) {
 	p.t.Helper()
-	var f *Failure
 	testkit.Wait(p.t, patience, action, func() bool {
-		body, f = p.Call(p.t.Context(), action, params...)
-		switch {
-		case f == nil || strings.HasSuffix(f.Code, ".Duplicate"):
+		switch err := call(); {
+		case err == nil || strings.HasSuffix(harness.Code(err), ".Duplicate"):
 			return true
-		case f.Certain() && f.Code != "Unavailable":
-			p.t.Fatalf("%s at %s: %v", action, p.Name, f)
+		case certain(err) && harness.Code(err) != "Unavailable":
+			p.t.Fatalf("at %s: %v", p.Name, err)
 		}
 		return false
 	})
+}
+
+// Must repeats Call until it works.
+func (p *Process) Must(action string, params ...string) (body string) {
+	p.t.Helper()
+	p.insist(action, func() (err error) {
+		body, err = p.Call(p.t.Context(), action, params...)
+		return err
+	})
 	return body
+}
+
+// Launch repeats harness.Launch until it works, and returns the instances.
+func (p *Process) Launch(image string, params ...string) []string {
+	p.t.Helper()
+	var launched harness.Reservation
+	p.insist("RunInstances", func() (err error) {
+		launched, err = harness.Launch(p.t.Context(), p.API(), image, params...)
+		return err
+	})
+	return launched.Instances
+}
+
+// Shows reports whether a server answers, and lists an instance in a state.
+func (p *Process) Shows(id, state string) bool {
+	all, err := harness.Describe(p.t.Context(), p.API(), id)
+	return err == nil && len(all) == 1 && all[0].State == state
 }
 
 // KeyNames reads the names of all key pairs, from one server.
 func (p *Process) KeyNames() map[string]bool {
 	p.t.Helper()
-	body := p.Must("DescribeKeyPairs")
-	var out struct {
-		Names []string `xml:"keySet>item>keyName"`
-	}
-	if err := xml.Unmarshal([]byte(body), &out); err != nil {
-		p.t.Fatal(err)
-	}
 	names := map[string]bool{}
-	for _, n := range out.Names {
-		names[n] = true
-	}
+	p.insist("DescribeKeyPairs", func() error {
+		out, err := client.Do(p.t.Context(), p.API(), &gen.DescribeKeyPairsRequest{})
+		for _, key := range out.KeyPairs {
+			names[*key.KeyName] = true
+		}
+		return err
+	})
 	return names
 }

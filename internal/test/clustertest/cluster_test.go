@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
-	"encoding/xml"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -19,10 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -42,13 +40,13 @@ type load struct {
 	wg      sync.WaitGroup
 	done    atomic.Int64
 	mu      sync.Mutex
-	said    map[string]*Failure // nil: acknowledged
-	longest time.Duration       // between two acknowledgements
+	said    map[string]error // nil: acknowledged
+	longest time.Duration    // between two acknowledgements
 }
 
 func (c *Cluster) load(workers int) *load {
 	ctx, cancel := context.WithCancel(context.Background())
-	l := &load{c: c, stop: cancel, said: map[string]*Failure{}}
+	l := &load{c: c, stop: cancel, said: map[string]error{}}
 	last := time.Now()
 	for w := range workers {
 		l.wg.Go(func() {
@@ -94,8 +92,8 @@ func (l *load) check() {
 		switch {
 		case f == nil:
 			counts["acknowledged"]++
-		case f.Certain():
-			counts[f.Code]++
+		case certain(f):
+			counts[harness.Code(f)]++
 		default:
 			counts["unknown"]++
 		}
@@ -110,7 +108,7 @@ func (l *load) check() {
 			switch {
 			case said == nil && !have[name]:
 				t.Errorf("%s: %s was acknowledged and is gone", s.Name, name)
-			case said != nil && said.Certain() && have[name]:
+			case certain(said) && have[name]:
 				t.Errorf("%s: %s is there, and was refused: %v", s.Name, name, said)
 			}
 		}
@@ -174,8 +172,7 @@ func (c *Cluster) image(s *Process) string {
 func (c *Cluster) launch() string {
 	c.t.Helper()
 	ami := c.image(c.live()) // which is a follower, mostly
-	body := c.live().Must("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", ami)
-	id := instances(c.t, body)[0]
+	id := c.live().Launch(ami, "ClientToken", ami)[0]
 	c.running(id)
 	return id
 }
@@ -188,21 +185,7 @@ func (c *Cluster) running(id string) {
 			c.t.Log(out, err)
 		}
 	}()
-	testkit.Wait(c.t, patience, id+" to run", func() bool {
-		body, f := c.live().Call(c.t.Context(), "DescribeInstances", "InstanceId.1", id)
-		return f == nil && strings.Contains(body, "<name>running</name>")
-	})
-}
-
-func instances(t testing.TB, body string) []string {
-	t.Helper()
-	var out struct {
-		IDs []string `xml:"instancesSet>item>instanceId"`
-	}
-	if err := xml.Unmarshal([]byte(body), &out); err != nil || len(out.IDs) == 0 {
-		t.Fatalf("no instances in %q: %v", body, err)
-	}
-	return out.IDs
+	testkit.Wait(c.t, patience, id+" to run", func() bool { return c.live().Shows(id, "running") })
 }
 
 // TestKillLeaderUnderLoad: no acknowledged write is lost, and none that was refused is there.
@@ -236,23 +219,16 @@ func TestOneTokenDuringLeaderChange(t *testing.T) {
 	for i := range 64 {
 		wg.Go(func() {
 			for try := 0; try < 200; try++ {
-				body, f := c.Servers[(i+try)%3].Call(t.Context(), "RunInstances", "ImageId", ami, "InstanceType", "t3.nano",
+				launched, f := harness.Launch(t.Context(), c.Servers[(i+try)%3].API(), ami,
 					"MinCount", "2", "MaxCount", "2", "ClientToken", "one-token")
 				begun <- struct{}{}
 				if f == nil {
-					var out struct {
-						Reservation string   `xml:"reservationId"`
-						IDs         []string `xml:"instancesSet>item>instanceId"`
-					}
-					if err := xml.Unmarshal([]byte(body), &out); err != nil {
-						t.Error(err)
-					}
 					mu.Lock()
-					answers[fmt.Sprint(out.Reservation, out.IDs)]++
+					answers[fmt.Sprint(launched)]++
 					mu.Unlock()
 					return
 				}
-				if f.Certain() && f.Code != "Unavailable" {
+				if certain(f) && harness.Code(f) != "Unavailable" {
 					t.Errorf("client %d: %v", i, f)
 					return
 				}
@@ -338,9 +314,9 @@ func TestAgentsFollowTheLeader(t *testing.T) {
 	ami := c.image(follower)
 	leader.Kill()
 	began := time.Now()
-	body := follower.Must("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "one")
+	ids := follower.Launch(ami, "MinCount", "2", "MaxCount", "2", "ClientToken", "one")
 	t.Logf("accepted %v after the leader died", time.Since(began).Round(time.Millisecond))
-	for _, id := range instances(t, body) {
+	for _, id := range ids {
 		c.running(id)
 	}
 	t.Logf("running %v after the leader died", time.Since(began).Round(time.Millisecond))

@@ -85,8 +85,8 @@ func TestRebalancingSurvivesTheLeader(t *testing.T) {
 	c := Start(t, 3, 0)
 	c.migratingHost("busy", "Haswell")
 	s := c.Servers[0]
-	ids := instances(t, s.Must("RunInstances", "ImageId", c.image(s), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2",
-		"UserData", base64.StdEncoding.EncodeToString([]byte("#mica-sim-load cpu=95 memory=50"))))
+	ids := s.Launch(c.image(s), "MinCount", "2", "MaxCount", "2",
+		"UserData", base64.StdEncoding.EncodeToString([]byte("#mica-sim-load cpu=95 memory=50")))
 	s.Must("CreateTags", "ResourceId.1", min(ids[0], ids[1]), "Tag.1.Key", "mica:rebalance", "Tag.1.Value", "off")
 	moves := max(ids[0], ids[1]) // of equal guests, the first would move
 	c.migratingHost("idle", "Haswell")

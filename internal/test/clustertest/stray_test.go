@@ -11,25 +11,36 @@ import (
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
+// restoreElsewhere restores a lost server's backup on a new server, and joins the only host to it.
+func (c *Cluster) restoreElsewhere(t *testing.T, lost *Process, file string) *Process {
+	t.Helper()
+	s := c.Server("n1")
+	s.hasKeysOf(t, lost)
+	s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address)
+	s.Up()
+	c.Servers = []*Process{s}
+	s.Ready()
+
+	c.Agents[0].Stop()
+	c.Agents[0].Up("--join", s.Address, "--token", c.Token("agent"))
+	return s
+}
+
 // TestEndedAfterTheBackup: what users ended after the backup is what they made of it when it is
 // restored, and nothing that ended by itself.
 func TestEndedAfterTheBackup(t *testing.T) {
 	t.Parallel()
 	c := Start(t, 1, 1)
 	was, file := c.Servers[0], filepath.Join(c.dir, "backup")
-	body := was.Must("RunInstances", "ImageId", c.image(was), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "both")
-	terminated, stopped := instances(t, body)[0], instances(t, body)[1]
+	ids := was.Launch(c.image(was), "MinCount", "2", "MaxCount", "2", "ClientToken", "both")
+	terminated, stopped := ids[0], ids[1]
 	c.running(terminated)
 	c.running(stopped)
 	was.MustCLI("cluster", "backup", file)
 	was.Must("TerminateInstances", "InstanceId.1", terminated)
 	was.Must("StopInstances", "InstanceId.1", stopped)
 	are := func(s *Process) func() bool {
-		return func() bool {
-			one, f := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", terminated)
-			two, g := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", stopped)
-			return f == nil && g == nil && strings.Contains(one, "<name>terminated</name>") && strings.Contains(two, "<name>stopped</name>")
-		}
+		return func() bool { return s.Shows(terminated, "terminated") && s.Shows(stopped, "stopped") }
 	}
 	testkit.Wait(t, patience, "both to end", are(was))
 	testkit.Wait(t, patience, "the disk to be deleted", func() bool {
@@ -37,15 +48,7 @@ func TestEndedAfterTheBackup(t *testing.T) {
 		return err == nil && len(disk.Names(simdisk.Volumes)) == 1
 	})
 	was.Kill()
-	s := c.Server("n1")
-	s.hasKeysOf(t, was)
-	s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address)
-	s.Up()
-	c.Servers = []*Process{s}
-	s.Ready()
-	host := c.Agents[0]
-	host.Stop()
-	host.Up("--join", s.Address, "--token", c.Token("agent"))
+	s := c.restoreElsewhere(t, was, file)
 	testkit.Wait(t, patience, "both to be as they were", are(s))
 	for _, id := range []string{terminated, stopped} {
 		if out := s.MustCLI("explain", "instance", id); !strings.Contains(out, "after that backup was created") {
@@ -63,8 +66,8 @@ func TestYoungerThanTheBackup(t *testing.T) {
 	c := Start(t, 1, 1)
 	old, file := c.launch(), filepath.Join(c.dir, "backup")
 	c.Servers[0].MustCLI("cluster", "backup", file)
-	body := c.Servers[0].Must("RunInstances", "ImageId", c.image(c.Servers[0]), "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "2", "ClientToken", "young")
-	young, other := instances(t, body)[0], instances(t, body)[1]
+	ids := c.Servers[0].Launch(c.image(c.Servers[0]), "MinCount", "2", "MaxCount", "2", "ClientToken", "young")
+	young, other := ids[0], ids[1]
 	c.running(young)
 	c.running(other)
 	was := c.Servers[0]
@@ -72,15 +75,7 @@ func TestYoungerThanTheBackup(t *testing.T) {
 	if err := os.RemoveAll(was.Data()); err != nil {
 		t.Fatal(err)
 	}
-	s := c.Server("n1")
-	s.hasKeysOf(t, was)
-	s.MustCLI("cluster", "restore", file, "--cluster-listen", s.Address)
-	s.Up()
-	c.Servers = []*Process{s}
-	s.Ready()
-	host := c.Agents[0]
-	host.Stop()
-	host.Up("--join", s.Address, "--token", c.Token("agent"))
+	s := c.restoreElsewhere(t, was, file)
 	c.Wait("the host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
 	shown := func(ids ...string) func() bool {
 		return func() bool {
@@ -108,10 +103,7 @@ func TestYoungerThanTheBackup(t *testing.T) {
 	testkit.Wait(t, patience, "none to be left", shown())
 	c.running(old)
 	s.Must("TerminateInstances", "InstanceId.1", young)
-	testkit.Wait(t, patience, "the adopted one to end by the API's word", func() bool {
-		body, f := s.Call(t.Context(), "DescribeInstances", "InstanceId.1", young)
-		return f == nil && strings.Contains(body, "<name>terminated</name>")
-	})
+	testkit.Wait(t, patience, "the adopted guest to terminate", func() bool { return s.Shows(young, "terminated") })
 	if out := s.MustCLI("explain", "instance", old); strings.Contains(out, "Boot 2 ") {
 		t.Errorf("the older guest was started again:\n%s", out)
 	}

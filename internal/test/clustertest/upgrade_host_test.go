@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -21,22 +22,16 @@ func TestHostOfSchema9(t *testing.T) {
 	c.Wait("the old host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
 	ordinary := c.launch()
 
-	compatible := []string{"ImageId", c.image(server), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
-		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "mica:hardware", "TagSpecification.1.Tag.1.Value", "compatible"}
-	if _, f := server.Call(t.Context(), "RunInstances", compatible...); f == nil || f.Code != "Unsupported" || !strings.Contains(f.Text, "compatible") {
+	image := c.image(server)
+	compatible := func() (harness.Reservation, error) {
+		return harness.Launch(t.Context(), server.API(), image, "TagSpecification.1.ResourceType", "instance",
+			"TagSpecification.1.Tag.1.Key", "mica:hardware", "TagSpecification.1.Tag.1.Value", "compatible")
+	}
+	if _, f := compatible(); harness.Code(f) != "Unsupported" || !strings.Contains(f.Error(), "compatible") {
 		t.Fatalf("a launch with compatible hardware on the old host: %v", f)
 	}
 
-	host.Stop()
-	host.bin = today
-	host.Up()
-	var body string
-	c.Wait("the upgraded host to take the launch", func(*cluster.Overview) bool {
-		var f *Failure
-		body, f = server.Call(t.Context(), "RunInstances", compatible...)
-		return f == nil
-	})
-	c.running(instances(t, body)[0])
+	c.upgradeAndLaunch(host, today, compatible)
 	c.running(ordinary)
 	if out := server.MustCLI("explain", "instance", ordinary); strings.Contains(out, "Boot 2 ") {
 		t.Errorf("the upgrade restarted a guest: %s", out)
@@ -56,8 +51,7 @@ func TestHostOfSchema10(t *testing.T) {
 	c.Agents = append(c.Agents, host)
 	c.Wait("the old host to be up", func(o *cluster.Overview) bool { return o.Up == 1 })
 	field := func(name, action string, params ...string) string {
-		_, rest, _ := strings.Cut(server.Must(action, params...), "<"+name+">")
-		return strings.Split(rest, "<")[0]
+		return harness.Member(server.Must(action, params...), name)
 	}
 	first := c.launch()
 	vpc, zone := field("vpcId", "DescribeInstances"), field("availabilityZone", "DescribeInstances")
@@ -65,24 +59,34 @@ func TestHostOfSchema10(t *testing.T) {
 	subnet := field("subnetId", "CreateSubnet", "VpcId", vpc, "AvailabilityZone", zone, "CidrBlock", "172.31.200.0/24", "Ipv6CidrBlock", testkit.Subnet6(block, 1))
 	c.launch()
 
-	dualStack := []string{"ImageId", c.image(server), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "SubnetId", subnet, "Ipv6AddressCount", "1"}
-	if _, f := server.Call(t.Context(), "RunInstances", dualStack...); f == nil || !strings.Contains(f.Text, "IPv6") {
+	image := c.image(server)
+	dualStack := func() (harness.Reservation, error) {
+		return harness.Launch(t.Context(), server.API(), image, "SubnetId", subnet, "Ipv6AddressCount", "1")
+	}
+	if _, f := dualStack(); f == nil || !strings.Contains(f.Error(), "IPv6") {
 		t.Fatalf("a launch with IPv6 on the old host: %v", f)
 	}
 	if out, err := server.CLI("encryption", "on"); err == nil || !strings.Contains(out+err.Error(), "upgrade it first") {
 		t.Fatalf("mica encryption on with the old host: %v\n%s", err, out)
 	}
 
-	host.Stop()
-	host.bin = today
-	host.Up()
-	var body string
-	c.Wait("the upgraded host to take the launch", func(*cluster.Overview) bool {
-		var f *Failure
-		body, f = server.Call(t.Context(), "RunInstances", dualStack...)
-		return f == nil
-	})
-	c.running(instances(t, body)[0])
+	c.upgradeAndLaunch(host, today, dualStack)
 	c.running(first)
 	server.MustCLI("encryption", "on")
+}
+
+// upgradeAndLaunch restarts a host with another program, and repeats a launch until its instance runs.
+func (c *Cluster) upgradeAndLaunch(host *Process, bin string, launch func() (harness.Reservation, error)) {
+	c.t.Helper()
+	host.Stop()
+	host.bin = bin
+	host.Up()
+
+	var launched harness.Reservation
+	c.Wait("the upgraded host to take the launch", func(*cluster.Overview) bool {
+		var err error
+		launched, err = launch()
+		return err == nil
+	})
+	c.running(launched.Instances[0])
 }

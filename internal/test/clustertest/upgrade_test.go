@@ -75,12 +75,10 @@ func upgradeFrom(t *testing.T, group testkit.Group, schema int) {
 	c := startWith(t, old, 3, 2)
 	first := c.launch()
 	l := c.load(4)
-	image := func(by *Process) string {
-		return strings.Split(strings.Split(by.Must("DescribeImages"), "<imageId>")[1], "<")[0]
-	}
+	image := func(by *Process) string { return harness.Member(by.Must("DescribeImages"), "imageId") }
 	launch := func(by *Process, token string) string {
 		t.Helper()
-		id := instances(t, by.Must("RunInstances", "ImageId", image(by), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", token))[0]
+		id := by.Launch(image(by), "ClientToken", token)[0]
 		c.running(id)
 		return id
 	}
@@ -131,13 +129,12 @@ func upgradeFrom(t *testing.T, group testkit.Group, schema int) {
 	upgrade(c.Agents[0])
 	back.Ready()
 	c.Wait("all to be back", func(o *cluster.Overview) bool { return o.Answer == 3 && o.Up == 2 })
-	withOptions := []string{"ImageId", image(back), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
-		"CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCore", "1"}
+	ami := image(back)
 	if schema < store.Schema {
-		finishUpgrade(t, back, schema, withOptions)
+		finishUpgrade(t, back, schema, ami)
 	}
 	ids = append(ids, launch(c.Servers[0], "after"))
-	c.running(instances(t, back.Must("RunInstances", withOptions...))[0])
+	c.running(back.Launch(ami, cpuOptions...)[0])
 	l.passes(20)
 	l.check()
 	swap(back, old)
@@ -166,8 +163,10 @@ func upgradeFrom(t *testing.T, group testkit.Group, schema int) {
 	}
 }
 
-// finishUpgrade raises the schema of a cluster that runs only today's program. withOptions is a launch with CPU options.
-func finishUpgrade(t *testing.T, server *Process, schema int, withOptions []string) {
+var cpuOptions = []string{"CpuOptions.CoreCount", "1", "CpuOptions.ThreadsPerCore", "1"}
+
+// finishUpgrade raises the schema of a cluster that runs only today's program.
+func finishUpgrade(t *testing.T, server *Process, schema int, image string) {
 	testkit.Wait(t, patience, "the word that the old program can still come back", func() bool { // a server answers before its row says what it knows
 		out, err := server.CLI("cluster", "upgrade")
 		return err == nil && strings.Contains(out, "You can roll back until")
@@ -175,12 +174,12 @@ func finishUpgrade(t *testing.T, server *Process, schema int, withOptions []stri
 
 	// Older servers would drop CPU options, so they are refused while those servers can come back.
 	if schema < 6 {
-		var f *Failure
+		var f error
 		testkit.Wait(t, patience, "a definite answer", func() bool {
-			_, f = server.Call(t.Context(), "RunInstances", withOptions...)
-			return f == nil || f.Certain()
+			_, f = harness.Launch(t.Context(), server.API(), image, cpuOptions...)
+			return f == nil || certain(f)
 		})
-		if f == nil || f.Code != "UnsupportedOperation" {
+		if harness.Code(f) != "UnsupportedOperation" {
 			t.Errorf("a launch with CPU options before the upgrade is finished: %v", f)
 		}
 	}

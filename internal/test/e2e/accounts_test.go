@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"encoding/xml"
 	"net/url"
 	"os"
 	"os/exec"
@@ -92,17 +91,11 @@ func caller(t *testing.T, m *Mica, registry *wire.Registry[*action.Call]) func(s
 // only returns the one instance of an account.
 func (m *Mica) only(t *testing.T) string {
 	t.Helper()
-	body, err := m.Call("DescribeInstances")
-	if err != nil {
-		t.Fatal(err)
+	all := m.describe(t)
+	if len(all) != 1 {
+		t.Fatalf("the account has %+v, want one instance", all)
 	}
-	var out struct {
-		ID []string `xml:"reservationSet>item>instancesSet>item>instanceId"`
-	}
-	if err := xml.Unmarshal(body, &out); err != nil || len(out.ID) != 1 {
-		t.Fatalf("%v %s", err, body)
-	}
-	return out.ID[0]
+	return all[0].ID
 }
 
 // TestSharedImages: launch permission lets another account see and launch an image, to
@@ -126,9 +119,7 @@ func TestSharedImages(t *testing.T) {
 	}
 	share := func(what ...string) {
 		t.Helper()
-		if _, err := m.Call("ModifyImageAttribute", append([]string{"ImageId", ami}, what...)...); err != nil {
-			t.Fatal(err)
-		}
+		m.must("ModifyImageAttribute", append(what, "ImageId", ami)...)
 	}
 	hidden()
 	for _, permission := range [][2]string{{"UserId", other.Keys.Account}, {"Group", "all"}} {
@@ -141,11 +132,7 @@ func TestSharedImages(t *testing.T) {
 				t.Errorf("%v: %v", change, err)
 			}
 		}
-		body, err := other.Call("RunInstances", run...)
-		if err != nil {
-			t.Fatal(err)
-		}
-		id := instanceID(t, body)
+		id := other.launch(t, ami)
 		other.waitState(t, id, "running")
 		share("LaunchPermission.Remove.1."+permission[0], permission[1])
 		hidden()

@@ -133,12 +133,6 @@ func countIn(t *testing.T, m *Mica, want int, text, action string, params ...str
 	return string(body)
 }
 
-func idIn(body, element string) string {
-	_, rest, _ := strings.Cut(body, "<"+element+">")
-	id, _, _ := strings.Cut(rest, "<")
-	return id
-}
-
 // TestEverydayCommands runs the instance commands in a simulated cloud. Each step uses the results of earlier steps.
 func TestEverydayCommands(t *testing.T) {
 	site := newImageSite(t)
@@ -223,8 +217,8 @@ func useFromLaptop(t *testing.T, m *Mica, server *terminal) {
 	server.with("AWS_PROFILE=work").fails("missing endpoint_url", "rm", "web")
 	server.with("AWS_PROFILE=work").prints("-l alpine ", "ssh", "web")
 
-	vpc := idIn(countIn(t, m, 1, "<vpc>", "CreateVpc", "CidrBlock", "10.9.0.0/16"), "vpcId")
-	subnet := idIn(countIn(t, m, 1, "<subnet>", "CreateSubnet", "VpcId", vpc, "CidrBlock", "10.9.0.0/24"), "subnetId")
+	vpc := member(countIn(t, m, 1, "<vpc>", "CreateVpc", "CidrBlock", "10.9.0.0/16"), "vpcId")
+	subnet := member(countIn(t, m, 1, "<subnet>", "CreateSubnet", "VpcId", vpc, "CidrBlock", "10.9.0.0/24"), "subnetId")
 	laptop.prints("mica ssh 'my db' --profile mica\n", "launch", "tiny", "my db", "--subnet", subnet, "--profile", "mica")
 	laptop.fails("has no Instance Connect Endpoint", "ssh", "my db")
 	countIn(t, m, 1, "<instanceConnectEndpointId>", "CreateInstanceConnectEndpoint", "SubnetId", subnet)
@@ -287,17 +281,17 @@ func listsAndCompletion(t *testing.T, server *terminal) {
 
 func removeFromServer(t *testing.T, m *Mica, server *terminal) {
 	group := func(name, description string) string {
-		return idIn(countIn(t, m, 1, "<groupId>", "CreateSecurityGroup", "GroupName", name, "GroupDescription", description), "groupId")
+		return member(countIn(t, m, 1, "<groupId>", "CreateSecurityGroup", "GroupName", name, "GroupDescription", description), "groupId")
 	}
 	form, own := group("form", "Created by the launch form"), group("own", "created by hand")
 	inTemplate, onInterface := group("template", "Created by the launch form"), group("interface", "Created by the launch form")
 	countIn(t, m, 1, "<launchTemplateId>", "CreateLaunchTemplate", "LaunchTemplateName", "one", "LaunchTemplateData.SecurityGroupId.1", inTemplate)
 	countIn(t, m, 1, "<launchTemplateId>", "CreateLaunchTemplate", "LaunchTemplateName", "two",
 		"LaunchTemplateData.NetworkInterface.1.DeviceIndex", "0", "LaunchTemplateData.NetworkInterface.1.SecurityGroupId.1", onInterface)
-	image := idIn(countIn(t, m, 1, "<imageId>", "DescribeImages"), "imageId")
+	image := member(countIn(t, m, 1, "<imageId>", "DescribeImages"), "imageId")
 	var ids []string
 	for range 2 {
-		ids = append(ids, idIn(countIn(t, m, 1, "<instanceId>", "RunInstances", "ImageId", image, "MinCount", "1", "MaxCount", "1",
+		ids = append(ids, member(countIn(t, m, 1, "<instanceId>", "RunInstances", "ImageId", image, "MinCount", "1", "MaxCount", "1",
 			"InstanceType", "t3.nano", "SecurityGroupId.1", form, "SecurityGroupId.2", own,
 			"SecurityGroupId.3", inTemplate, "SecurityGroupId.4", onInterface), "instanceId"))
 	}

@@ -1,21 +1,25 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
-	"encoding/xml"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"math/rand/v2"
 	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -100,11 +104,11 @@ func (w *crowd) client(n int, ami string) {
 		id := mine[i]
 		switch action := []string{"StopInstances", "StartInstances", "TerminateInstances", "DescribeInstances"}[r.IntN(4)]; action {
 		case "DescribeInstances":
-			if body, code := w.call(action, url.Values{"InstanceId.1": {id}}); code != "" || !strings.Contains(string(body), id) {
+			if body, code := w.about(id, action); code != "" || !strings.Contains(body, id) {
 				w.t.Errorf("what was acknowledged is not there: %s: %s", id, code)
 			}
 		default:
-			_, code := w.call(action, url.Values{"InstanceId.1": {id}})
+			_, code := w.about(id, action)
 			switch {
 			case code == "":
 				w.want(map[string]string{"StopInstances": "stopped", "StartInstances": "running", "TerminateInstances": "terminated"}[action], id)
@@ -128,73 +132,65 @@ func (w *crowd) want(state string, ids ...string) {
 
 // launch asks for instances twice at once with one token: both hear of one reservation.
 func (w *crowd) launch(token, ami string, count int) []string {
-	form := url.Values{"ImageId": {ami}, "InstanceType": {"t3.nano"}, "MinCount": {"1"}, "MaxCount": {fmt.Sprint(count)}, "ClientToken": {token}}
-	type answer struct {
-		Reservation string   `xml:"reservationId"`
-		IDs         []string `xml:"instancesSet>item>instanceId"`
-	}
-	var answers [2]answer
+	var answers [2]harness.Reservation
 	var codes [2]string
 	var both sync.WaitGroup
 	for i := range answers {
 		both.Go(func() {
-			var body []byte
-			if body, codes[i] = w.call("RunInstances", form); codes[i] == "" {
-				if err := xml.Unmarshal(body, &answers[i]); err != nil {
-					w.t.Error(err)
-				}
-			}
+			codes[i] = w.call(func() (err error) {
+				answers[i], err = harness.Launch(w.t.Context(), w.m.API(), ami,
+					"MaxCount", fmt.Sprint(count), "ClientToken", token)
+				return err
+			})
 		})
 	}
 	both.Wait()
 	for i, a := range answers {
-		slices.Sort(a.IDs)
+		slices.Sort(a.Instances)
 		if codes[i] == "" {
-			w.want("running", a.IDs...)
+			w.want("running", a.Instances...)
 		} else if codes[i] != "InsufficientInstanceCapacity" {
 			w.t.Errorf("launch: %s", codes[i])
 		}
 	}
 	switch a, b := answers[0], answers[1]; {
-	case codes[0] == "" && codes[1] == "" && (a.Reservation != b.Reservation || !slices.Equal(a.IDs, b.IDs)):
+	case codes[0] == "" && codes[1] == "" && (a.ID != b.ID || !slices.Equal(a.Instances, b.Instances)):
 		w.t.Errorf("token %s made %+v and %+v", token, a, b)
 	case codes[0] != "": // there was room for the other, or for none
-		return b.IDs
+		return b.Instances
 	}
-	return answers[0].IDs
+	return answers[0].Instances
 }
 
-var errorCode = regexp.MustCompile(`<Code>([^<]*)</Code>`)
+// about calls an action for one instance.
+func (w *crowd) about(id, action string) (response, code string) {
+	code = w.call(func() (err error) {
+		response, err = harness.Call(w.t.Context(), w.m.API(), action, "InstanceId.1", id)
+		return err
+	})
+	return response, code
+}
 
-// call makes a call, again while mica is away, and returns the error's code. No answer is
-// the server's fault but that there is no capacity, which EC2 says so.
-func (w *crowd) call(action string, form url.Values) ([]byte, string) {
+// call makes a call, again while mica is away, and returns the error's code. The only server error that it accepts is a
+// lack of capacity, for which EC2 sends status 500.
+func (w *crowd) call(try func() error) (code string) {
 	for deadline := time.Now().Add(patience); ; <-time.After(20 * time.Millisecond) {
-		status, body, err := w.m.Post("ec2", "2016-11-15", action, form)
-		if err != nil {
-			if !w.killed || time.Now().After(deadline) {
-				w.t.Errorf("%s: %v", action, err)
-				return nil, "NoAnswer"
-			}
-			continue
+		err := try()
+		code = harness.Code(err)
+		_, broken := errors.AsType[*url.Error](err)
+		broken = broken || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, syscall.ECONNRESET)
+		if (broken || code == "Unavailable") && w.killed && time.Now().Before(deadline) {
+			continue // AWS's own clients ask again, too
 		}
-		code := "?"
-		if m := errorCode.FindSubmatch(body); m != nil {
-			code = string(m[1])
-		}
-		if code == "Unavailable" && w.killed && time.Now().Before(deadline) {
-			continue // it has just started: AWS's own clients ask again, too
-		}
+
 		w.done.Add(1)
-		if status == http.StatusOK {
-			return body, ""
-		}
 		if code == "InsufficientInstanceCapacity" {
 			w.full.Add(1)
-		} else if status >= 500 {
-			w.t.Errorf("%s: %d %s", action, status, body)
+		} else if err != nil && apierr.From(err).Status >= http.StatusInternalServerError {
+			w.t.Error(err)
+			return cmp.Or(code, "NoAnswer")
 		}
-		return body, code
+		return code
 	}
 }
 
@@ -221,10 +217,10 @@ func (w *crowd) check() {
 	}
 	holder := map[string]string{}
 	for _, i := range w.m.describe(w.t) {
-		if i.Address == "" {
+		if i.Private == "" {
 			continue
 		}
-		at := i.Subnet + " " + i.Address
+		at := i.Subnet + " " + i.Private
 		if other := holder[at]; other != "" {
 			w.t.Errorf("%s is held by %s and %s", at, other, i.ID)
 		}

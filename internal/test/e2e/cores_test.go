@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/host/topology"
 	"github.com/micacloud/mica/internal/guest/cpuset"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -34,7 +35,7 @@ func dedicatedTypes(t *testing.T) []string {
 // lacksCores checks that a launch of d1.tiny is refused for a reason.
 func (m *Mica) lacksCores(ami, reason string) {
 	m.t.Helper()
-	_, err := m.Call("RunInstances", "ImageId", ami, "InstanceType", "d1.tiny", "MinCount", "1", "MaxCount", "1")
+	_, err := harness.Launch(m.t.Context(), m.API(), ami, "InstanceType", "d1.tiny")
 	if err == nil || !strings.Contains(err.Error(), reason) {
 		m.t.Errorf("the launch returned %v, want a refusal with %q", err, reason)
 	}

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"encoding/xml"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -49,17 +49,12 @@ func TestKilledAtEveryPoint(t *testing.T) {
 			m.Stop()
 			m.arm(t, point)
 			token := "token-" + strings.ReplaceAll(point, ".", "-")
-			run := []string{"ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "ClientToken", token}
-			first, callErr := m.Call("RunInstances", run...)
+			first, callErr := harness.Launch(t.Context(), m.API(), ami, "ClientToken", token)
 			m.WaitDeath()
 			m.disarm(t)
-			again, err := m.Call("RunInstances", run...)
-			if err != nil {
-				t.Fatal(err)
-			}
-			id := instanceID(t, again)
-			if callErr == nil && instanceID(t, first) != id {
-				t.Errorf("the token gave %s first, and %s after the crash", instanceID(t, first), id)
+			id := m.launch(t, ami, "ClientToken", token)
+			if callErr == nil && !slices.Equal(first.Instances, []string{id}) {
+				t.Errorf("the token gave %s first, and %s after the crash", first.Instances, id)
 			}
 			m.waitState(t, id, "running")
 			if n := m.processes(t, id); n != 1 {
@@ -79,11 +74,7 @@ func TestKilledAtEveryPoint(t *testing.T) {
 			if !slices.Contains(alwaysTested, point) {
 				testkit.Long(t, testkit.GroupGuests)
 			}
-			out, err := m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
-			if err != nil {
-				t.Fatal(err)
-			}
-			id := instanceID(t, out)
+			id := m.launch(t, ami)
 			m.waitState(t, id, "running")
 			m.Stop()
 			m.arm(t, point)
@@ -118,11 +109,7 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 		t.Helper()
 		shown := ""
 		testkit.Wait(t, time.Minute, "the interface to be "+want, func() bool {
-			out, err := m.Call("DescribeNetworkInterfaces", "NetworkInterfaceId.1", eni)
-			if err != nil {
-				t.Fatal(err)
-			}
-			shown = string(out)
+			shown = m.must("DescribeNetworkInterfaces", "NetworkInterfaceId.1", eni)
 			return strings.Contains(shown, "<status>"+want+"</status>")
 		})
 		return shown
@@ -143,7 +130,7 @@ func TestKilledWhileAnInterfaceComesAndGoes(t *testing.T) {
 	detachPoints := []string{"server.committed.DetachNetworkInterface", "agent.assigned", "boot.before.unplug", "boot.after.unplug", "boot.before.forget-device", "boot.after.forget-device"}
 	for n := range attachPoints {
 		killed(attachPoints[n], "AttachNetworkInterface", attach...)
-		attachment := regexp.MustCompile("<attachmentId>(.*?)</attachmentId>").FindStringSubmatch(until("attached"))[1]
+		attachment := member(until("attached"), "attachmentId")
 		killed(detachPoints[n], "DetachNetworkInterface", "AttachmentId", attachment)
 		if left := until("available"); len(state.FindAllString(left, -1)) != 1 {
 			t.Errorf("detached it is %s", left)
@@ -188,17 +175,6 @@ func (m *Mica) disarm(t *testing.T) {
 	m.Up()
 }
 
-func instanceID(t *testing.T, body []byte) string {
-	t.Helper()
-	var out struct {
-		ID []string `xml:"instancesSet>item>instanceId"`
-	}
-	if err := xml.Unmarshal(body, &out); err != nil || len(out.ID) != 1 {
-		t.Fatalf("instances %v, %v in %s", out.ID, err, body)
-	}
-	return out.ID[0]
-}
-
 // waitState is WaitState without the description, and fails the subtest t.
 func (m *Mica) waitState(t *testing.T, id, want string) {
 	t.Helper()
@@ -227,15 +203,8 @@ func (m *Mica) processes(t *testing.T, id string) int {
 // gone terminates an instance and waits until nothing of it is on the host.
 func (m *Mica) gone(t *testing.T, id string) {
 	t.Helper()
-	var nic struct {
-		IP []string `xml:"reservationSet>item>instancesSet>item>privateIpAddress"`
-	}
-	if body, err := m.Call("DescribeInstances", "InstanceId.1", id); err == nil {
-		_ = xml.Unmarshal(body, &nic)
-	}
-	if _, err := m.Call("TerminateInstances", "InstanceId.1", id); err != nil {
-		t.Fatal(err)
-	}
+	before, _ := harness.Describe(t.Context(), m.API(), id) // only to learn its address, if it still has one
+	m.in(t).must("TerminateInstances", "InstanceId.1", id)
 	m.waitState(t, id, "terminated")
 	testkit.Wait(t, patience, "the host to have nothing of "+id, func() bool {
 		domains, err := exec.Command("virsh", "-c", "qemu:///system", "list", "--all", "--name").Output()
@@ -249,8 +218,8 @@ func (m *Mica) gone(t *testing.T, id string) {
 				taps++ // in the host's namespace, where a tap is only until it moves
 			}
 		}
-		for _, ip := range nic.IP {
-			if ip != "" && m.knows(t, ip) {
+		for _, i := range before {
+			if i.Private != "" && m.knows(t, i.Private) {
 				return false
 			}
 		}

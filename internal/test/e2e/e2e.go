@@ -20,10 +20,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
-	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -193,14 +192,16 @@ func (m *Mica) WaitDeath() {
 	m.process = nil
 }
 
-// Call makes a signed call of an EC2 action, without the AWS CLI's start-up time, and
-// returns the answer's body. An answer that is no 200 is an error.
+// API returns a client with m's keys. Each request has its own connection, which cannot outlive a killed process.
+func (m *Mica) API() *client.Client {
+	web := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: time.Minute}
+	return harness.Client(web, "http://"+m.HTTP, Region, m.Keys.Access, m.Keys.Secret)
+}
+
+// Call calls an action as harness.Call does, without the AWS CLI's start-up time.
 func (m *Mica) Call(action string, params ...string) ([]byte, error) {
-	status, b, err := m.Post("ec2", "2016-11-15", action, harness.Form(action, "", params...))
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%s: %d: %s", action, status, b)
-	}
-	return b, err
+	response, err := harness.Call(context.Background(), m.API(), action, params...)
+	return []byte(response), err
 }
 
 // Post makes a signed call of any service's action and returns whatever is answered.
@@ -208,9 +209,7 @@ func (m *Mica) Post(service, version, action string, form url.Values) (status in
 	form = maps.Clone(form)
 	form.Set("Action", action)
 	form.Set("Version", version)
-	signer := auth.Signer{AccessKey: m.Keys.Access, Secret: m.Keys.Secret, Region: Region, Service: service}
-	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: time.Minute}
-	return harness.Call(context.Background(), client, signer, "http://"+m.HTTP, form)
+	return harness.Query(service, form).Send(context.Background(), m.API())
 }
 
 // Admin asks the admin socket, as the mica command does.

@@ -7,12 +7,10 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -36,10 +34,9 @@ func (m *Mica) relayedClient(t *testing.T, id string, port int, target string) f
 		},
 	}}
 	return func(host, service, action string) string {
-		signer := auth.Signer{AccessKey: m.Keys.Access, Secret: m.Keys.Secret, Region: Region, Service: service}
-		form := url.Values{"Action": {action}, "Version": {map[string]string{"ec2": "2016-11-15", "sts": "2011-06-15"}[service]}}
-		_, body, err := harness.Call(t.Context(), client, signer, "https://"+host, form)
-		return fmt.Sprint(string(body), err)
+		api := harness.Client(client, "https://"+host, Region, m.Keys.Access, m.Keys.Secret)
+		response, err := harness.Call(t.Context(), api, service+":"+action)
+		return fmt.Sprint(response, err)
 	}
 }
 

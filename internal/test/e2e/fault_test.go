@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"context"
-	"encoding/xml"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -13,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -59,10 +59,9 @@ func TestFullDisk(t *testing.T) {
 		t.Errorf("images before %s, after %s", before, after)
 	}
 
-	body, err := m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
+	launched, err := harness.Launch(t.Context(), m.API(), ami)
 	if err == nil {
-		id := instanceID(t, body)
-		g := m.WaitState(id, "terminated")
+		g := m.WaitState(launched.Instances[0], "terminated")
 		if !strings.HasPrefix(g.Reason.Code, "Server.") || !strings.Contains(g.Reason.Message, "full") && !strings.Contains(g.Reason.Message, "space") {
 			t.Errorf("why it was terminated: %+v", g.Reason)
 		}
@@ -78,13 +77,13 @@ func TestFullDisk(t *testing.T) {
 	}
 	// If the host has reported its full disk, it gets no launch until it reports that there is room again.
 	testkit.Wait(t, patience, "a launch to be accepted", func() bool {
-		body, err = m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1")
-		if err != nil && !strings.Contains(err.Error(), "InsufficientInstanceCapacity") {
+		launched, err = harness.Launch(t.Context(), m.API(), ami)
+		if err != nil && harness.Code(err) != "InsufficientInstanceCapacity" {
 			t.Fatal(err)
 		}
 		return err == nil
 	})
-	m.WaitConsole(instanceID(t, body), "MICA-TINY: ready", patience)
+	m.WaitConsole(launched.Instances[0], "MICA-TINY: ready", patience)
 }
 
 func files(t *testing.T, dir string) string {
@@ -168,8 +167,7 @@ func TestRefusedCallsChangeNothing(t *testing.T) {
 		{"InvalidParameterValue", "RunInstances", []string{"ImageId", ami, "InstanceType", "t3.nano", "MinCount", "2", "MaxCount", "1"}},
 		{"DryRunOperation", "RunInstances", []string{"ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1", "DryRun", "true"}},
 	} {
-		_, err := m.Call(c.action, c.params...)
-		if err == nil || !strings.Contains(err.Error(), "<Code>"+c.code+"</Code>") {
+		if _, err := m.Call(c.action, c.params...); harness.Code(err) != c.code {
 			t.Errorf("%s %v: %v, want %s", c.action, c.params, err, c.code)
 		}
 	}
@@ -187,17 +185,9 @@ func TestManyClientsOneToken(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range clients {
 		wg.Go(func() {
-			var body []byte
-			body, errs[i] = m.Call("RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "3", "MaxCount", "3", "ClientToken", "one")
-			var out struct {
-				Reservation string   `xml:"reservationId"`
-				Instances   []string `xml:"instancesSet>item>instanceId"`
-			}
-			if errs[i] == nil {
-				errs[i] = xml.Unmarshal(body, &out)
-			}
+			out, err := harness.Launch(t.Context(), m.API(), ami, "MinCount", "3", "MaxCount", "3", "ClientToken", "one")
 			slices.Sort(out.Instances)
-			ids[i] = out.Reservation + " " + strings.Join(out.Instances, " ")
+			ids[i], errs[i] = out.ID+" "+strings.Join(out.Instances, " "), err
 		})
 	}
 	wg.Wait()

@@ -3,7 +3,6 @@ package e2e
 import (
 	"cmp"
 	"context"
-	"encoding/xml"
 	"fmt"
 	"net"
 	"os"
@@ -11,8 +10,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -60,17 +61,17 @@ func (m *Mica) WaitState(id, state string) Guest {
 // state returns the name of an instance's state. It calls the API directly, which is cheap enough for polling.
 func (m *Mica) state(id string) string {
 	m.t.Helper()
-	var answer struct {
-		Name string `xml:"reservationSet>item>instancesSet>item>instanceState>name"`
-	}
-	body, err := m.Call("DescribeInstances", "InstanceId.1", id)
-	if err == nil {
-		err = xml.Unmarshal(body, &answer)
-	}
+	return m.describe(m.t, id)[0].State
+}
+
+// describe returns instances, all of the account's if none is named.
+func (m *Mica) describe(t testing.TB, ids ...string) []harness.Instance {
+	t.Helper()
+	all, err := harness.Describe(context.Background(), m.API(), ids...)
 	if err != nil {
-		m.t.Fatal(err)
+		t.Fatal(err)
 	}
-	return answer.Name
+	return all
 }
 
 // Console returns what a guest has said, over all its boots.

@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"encoding/json"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/lantest"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -204,11 +202,8 @@ func TestInstancesKeepTheirLAN(t *testing.T) {
 	m.must("StartInstances", "InstanceId.1", sleeper)
 	onLAN(sleeper)
 
-	status, body, err := m.Post("autoscaling", "2011-01-01", "CreateAutoScalingGroup", harness.Form("", "", "AutoScalingGroupName", "hubs",
-		"MinSize", "1", "MaxSize", "1", "LaunchTemplate.LaunchTemplateName", "hub", "VPCZoneIdentifier", member(web, "subnetId")))
-	if err != nil || status != http.StatusOK {
-		t.Fatalf("CreateAutoScalingGroup: %v %s", err, body)
-	}
+	m.must("autoscaling:CreateAutoScalingGroup", "AutoScalingGroupName", "hubs", "MinSize", "1", "MaxSize", "1",
+		"LaunchTemplate.LaunchTemplateName", "hub", "VPCZoneIdentifier", member(web, "subnetId"))
 	ofGroup := []string{"Filter.1.Name", "tag:aws:autoscaling:groupName", "Filter.1.Value.1", "hubs"}
 	m.until("<instanceId>", "DescribeInstances", ofGroup...)
 	onLAN(member(m.must("DescribeInstances", ofGroup...), "instanceId"))

@@ -1,7 +1,7 @@
 package e2e
 
 import (
-	"encoding/xml"
+	"context"
 	"fmt"
 	"io"
 	"net"
@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -29,44 +30,11 @@ func ownLibvirtd(t *testing.T, prefix string) (*Mica, *testkit.Libvirtd) {
 // launch runs a tiny guest and returns its id at once.
 func (m *Mica) launch(t *testing.T, ami string, more ...string) string {
 	t.Helper()
-	body, err := m.Call("RunInstances", append([]string{"ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1"}, more...)...)
-	if err != nil {
-		t.Fatal(err)
+	launched, err := harness.Launch(context.Background(), m.API(), ami, more...)
+	if err != nil || len(launched.Instances) != 1 {
+		t.Fatalf("launched %v: %v", launched.Instances, err)
 	}
-	return instanceID(t, body)
-}
-
-// described is an instance as DescribeInstances has it.
-type described struct {
-	ID       string `xml:"instanceId"`
-	State    string `xml:"instanceState>name"`
-	Reason   string `xml:"stateReason>message"`
-	Address  string `xml:"privateIpAddress"`
-	Public   string `xml:"ipAddress"`
-	Subnet   string `xml:"subnetId"`
-	Token    string `xml:"clientToken"`
-	Type     string `xml:"instanceType"`
-	Launched string `xml:"launchTime"`
-}
-
-// describe returns instances, all of the account's if none is named.
-func (m *Mica) describe(t *testing.T, ids ...string) []described {
-	t.Helper()
-	var params []string
-	for i, id := range ids {
-		params = append(params, fmt.Sprintf("InstanceId.%d", i+1), id)
-	}
-	body, err := m.Call("DescribeInstances", params...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var out struct {
-		Instances []described `xml:"reservationSet>item>instancesSet>item"`
-	}
-	if err := xml.Unmarshal(body, &out); err != nil {
-		t.Fatal(err)
-	}
-	return out.Instances
+	return launched.Instances[0]
 }
 
 // soon waits closely: for a moment that a fault is to be put into.
@@ -178,7 +146,7 @@ func TestLibvirtdKilled(t *testing.T) {
 			d.Kill()
 			session.say("without libvirtd, launching")
 			d.Start()
-			var g described
+			var g harness.Instance
 			testkit.Wait(t, patience, id+" to run or to have failed", func() bool {
 				g = m.describe(t, id)[0]
 				return g.State == "running" || g.State == "terminated"
@@ -191,9 +159,7 @@ func TestLibvirtdKilled(t *testing.T) {
 			if n := m.processes(t, id); g.State == "running" && n != 1 {
 				t.Errorf("%d QEMU processes for one instance", n)
 			}
-			if _, err := m.Call("TerminateInstances", "InstanceId.1", id); err != nil {
-				t.Fatal(err)
-			}
+			m.in(t).must("TerminateInstances", "InstanceId.1", id)
 			if at.name == "process" { // one kill a little later than at once
 				soon(t, "the guest to be on its way down", func() bool { return m.describe(t, id)[0].State == "shutting-down" || m.processes(t, id) == 0 })
 			}
@@ -225,9 +191,7 @@ func TestHypervisorAway(t *testing.T) {
 	}
 	call := func(action, name string, more ...string) {
 		t.Helper()
-		if _, err := m.Call(action, append([]string{"InstanceId.1", ids[name]}, more...)...); err != nil {
-			t.Fatal(err)
-		}
+		m.must(action, append(more, "InstanceId.1", ids[name])...)
 	}
 	call("StopInstances", "starts", "Force", "true")
 	m.waitState(t, ids["starts"], "stopped")

@@ -15,7 +15,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -23,7 +22,8 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -72,12 +72,8 @@ func (m *Mica) clientProfile() (a adminapi.Access) {
 }
 
 func describeVPCs(t *testing.T, a adminapi.Access) error {
-	signer := auth.Signer{AccessKey: a.AccessKey, Secret: a.SecretKey, Region: a.Region, Service: "ec2"}
-	status, body, err := harness.Call(t.Context(), laptopClient(t, a.CABundle), signer, a.Endpoint, harness.Form("DescribeVpcs", "2016-11-15"))
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%d: %s", status, body)
-	}
-	return err
+	api := harness.Client(laptopClient(t, a.CABundle), a.Endpoint, a.Region, a.AccessKey, a.SecretKey)
+	return client.Call(t.Context(), api, &gen.DescribeVpcsRequest{})
 }
 
 // checkProfiles checks that the profile works at an endpoint, and that a local client can still trust Mica's CA.
@@ -248,18 +244,11 @@ func TestBehindNginx(t *testing.T) {
 // checkProxiedPolicy checks that policies and the audit log see the client's address and its use of TLS.
 func (m *Mica) checkProxiedPolicy(t *testing.T) {
 	iam := func(action string, params ...string) string {
-		status, body, err := m.Post("iam", "2010-05-08", action, harness.Form(action, "", append(params, "UserName", "remote")...))
-		if err != nil || status != http.StatusOK {
-			t.Fatalf("%s: %v %s", action, err, body)
-		}
-		return string(body)
+		return m.in(t).iamCall(action, append(params, "UserName", "remote")...)
 	}
 	iam("CreateUser")
 	key, a := iam("CreateAccessKey"), m.clientProfile()
-	element := func(name string) string {
-		return regexp.MustCompile("<" + name + ">([^<]+)").FindStringSubmatch(key)[1]
-	}
-	a.AccessKey, a.SecretKey = element("AccessKeyId"), element("SecretAccessKey")
+	a.AccessKey, a.SecretKey = member(key, "AccessKeyId"), member(key, "SecretAccessKey")
 	for source, allowed := range map[string]bool{laptopAddress: true, "127.0.0.1": false} {
 		iam("PutUserPolicy", "PolicyName", "p", "PolicyDocument", `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "ec2:*", `+
 			`"Resource": "*", "Condition": {"IpAddress": {"aws:SourceIp": "`+source+`/32"}, "Bool": {"aws:SecureTransport": "true"}}}]}`)
@@ -284,11 +273,8 @@ func TestSignInThrottlingBehindAProxy(t *testing.T) {
 	const password = "Correct-horse-9"
 	m := Start(t, Options{Sim: true, Flags: []string{"--trusted-proxy", "127.0.0.1"}})
 	for _, user := range []string{"ann", "bob"} {
-		for _, call := range [][]string{{"CreateUser", "UserName", user}, {"CreateLoginProfile", "UserName", user, "Password", password}} {
-			if status, body, err := m.Post("iam", "2010-05-08", call[0], harness.Form(call[0], "", call[1:]...)); err != nil || status != http.StatusOK {
-				t.Fatalf("%s: %v %s", call[0], err, body)
-			}
-		}
+		m.iamCall("CreateUser", "UserName", user)
+		m.iamCall("CreateLoginProfile", "UserName", user, "Password", password)
 	}
 	signIn := func(client int, user, password string) int {
 		body := fmt.Sprintf(`{"account": %q, "user": %q, "password": %q}`, Account, user, password)

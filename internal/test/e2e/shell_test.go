@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -62,12 +63,7 @@ func (m *Mica) until(text, action string, params ...string) {
 	})
 }
 
-// member returns the first of a name in an answer.
-func member(answer, name string) string {
-	_, rest, _ := strings.Cut(answer, "<"+name+">")
-	value, _, _ := strings.Cut(rest, "<")
-	return value
-}
+var member = harness.Member
 
 // attachNew makes a volume and gives it to an instance.
 func (m *Mica) attachNew(instance, device string, params ...string) string {

@@ -1,24 +1,19 @@
 package e2e
 
 import (
-	"bytes"
-	"context"
 	"encoding/base64"
 	"encoding/json"
-	"encoding/xml"
 	"errors"
-	"io"
 	"maps"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
-	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -42,28 +37,27 @@ func (m *Mica) instanceNamed(name string) string {
 
 // attachedDisk is a volume as the snapshot tests compare it.
 type attachedDisk struct {
-	ID       string   `xml:"volumeId"`
-	Snapshot string   `xml:"snapshotId"`
-	Type     string   `xml:"volumeType"`
-	IOPS     int      `xml:"iops"`
-	Device   string   `xml:"attachmentSet>item>device"`
-	Deleted  bool     `xml:"attachmentSet>item>deleteOnTermination"`
-	Tags     []string `xml:"tagSet>item>key"`
+	ID, Snapshot, Type string
+	IOPS               int64
+	Deleted            bool
+	Tags               []string
 }
 
 // disksOf returns an instance's volumes by device.
 func (m *Mica) disksOf(instance string) map[string]attachedDisk {
 	m.t.Helper()
-	var out struct {
-		Volumes []attachedDisk `xml:"volumeSet>item"`
-	}
-	if err := xml.Unmarshal([]byte(m.must("DescribeVolumes", "Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", instance)), &out); err != nil {
-		m.t.Fatal(err)
-	}
 	disks := map[string]attachedDisk{}
-	for _, v := range out.Volumes {
-		v.Tags = slices.DeleteFunc(v.Tags, func(key string) bool { return key == "mica:origin" })
-		disks[v.Device] = v
+	in := &gen.DescribeVolumesRequest{Filters: []*gen.Filter{client.Filter("attachment.instance-id", instance)}}
+	for _, v := range harness.Must(m.t, m.API(), in).Volumes {
+		at := v.Attachments[0]
+		disk := attachedDisk{ID: *v.VolumeId, Snapshot: ptr.Val(v.SnapshotId), Type: ptr.Val(v.VolumeType),
+			IOPS: ptr.Val(v.Iops), Deleted: ptr.Val(at.DeleteOnTermination)}
+		for _, tag := range v.Tags {
+			if *tag.Key != "mica:origin" {
+				disk.Tags = append(disk.Tags, *tag.Key)
+			}
+		}
+		disks[ptr.Val(at.Device)] = disk
 	}
 	return disks
 }
@@ -131,11 +125,7 @@ func (m *Mica) launchWeb() string {
 
 func (m *Mica) iamCall(action string, params ...string) string {
 	m.t.Helper()
-	status, body, err := m.Post("iam", "2010-05-08", action, harness.Form(action, "", params...))
-	if err != nil || status != http.StatusOK {
-		m.t.Fatalf("%s: %d %v %s", action, status, err, body)
-	}
-	return string(body)
+	return m.must("iam:"+action, params...)
 }
 
 // userDenied returns m as a new user who may call all of EC2 except one action.
@@ -274,36 +264,7 @@ func (m *Mica) checkOtherVolumesSurvive(web string) {
 }
 
 // jobs returns a client of the jobs API with m's keys.
-func (m *Mica) jobs() instancesnapshot.Client {
-	return instancesnapshot.Client{Jobs: func(ctx context.Context, action string, in map[string]any, out any) error {
-		body, err := json.Marshal(in)
-		if err != nil {
-			return err
-		}
-		r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+m.HTTP, bytes.NewReader(body))
-		if err != nil {
-			return err
-		}
-		r.Close, r.Header = true, http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"MicaJobs." + action}}
-		signer := auth.Signer{AccessKey: m.Keys.Access, Secret: m.Keys.Secret, Region: Region, Service: "jobs"}
-		if err := signer.Sign(r, body, time.Now()); err != nil {
-			return err
-		}
-
-		resp, err := http.DefaultClient.Do(r)
-		if err != nil {
-			return err
-		}
-		defer resp.Body.Close()
-		if body, err = io.ReadAll(resp.Body); err != nil {
-			return err
-		}
-		if refusal := apierr.FromResponse(resp.StatusCode, body); refusal != nil {
-			return refusal
-		}
-		return json.Unmarshal(body, out)
-	}}
-}
+func (m *Mica) jobs() instancesnapshot.Client { return instancesnapshot.Client{API: m.API()} }
 
 // finishDespiteKills runs a plan's job, and kills the server after each step that it can catch.
 func (m *Mica) finishDespiteKills(armed string, plan *instancesnapshot.Plan, err error) {

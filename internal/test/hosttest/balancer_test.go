@@ -4,23 +4,24 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	elb "github.com/micacloud/mica/controlplane/api/wire/gen/elasticloadbalancing"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // balancer puts an Application Load Balancer in front of the guest's web server.
 func (h *host) balancer(t *testing.T) {
-	i := h.instance(t)
-	var out struct {
-		Balancer string `xml:"CreateLoadBalancerResult>LoadBalancers>member>LoadBalancerArn"`
-		Group    string `xml:"CreateTargetGroupResult>TargetGroups>member>TargetGroupArn"`
-		Public   string `xml:"networkInterfaceSet>item>association>publicIp"`
-	}
-	h.elb(t, &out, "CreateTargetGroup", "Name", "web", "Protocol", "HTTP", "Port", "80", "VpcId", i.VPC)
-	h.elb(t, nil, "RegisterTargets", "TargetGroupArn", out.Group, "Targets.member.1.Id", h.Instance)
-	h.elb(t, &out, "CreateLoadBalancer", "Name", "web", "Subnets.member.1", i.Subnet)
-	h.elb(t, nil, "CreateListener", "LoadBalancerArn", out.Balancer, "Protocol", "HTTP", "Port", "80",
-		"DefaultActions.member.1.Type", "forward", "DefaultActions.member.1.TargetGroupArn", out.Group)
-	h.ec2(t, &out, "DescribeNetworkInterfaces", "Filter.1.Name", "description", "Filter.1.Value.1", "*/web/*")
-	if h.Balancer = out.Public; h.Balancer == "" {
+	i, api := h.instance(t), h.api()
+	name, protocol, port := new("web"), new("HTTP"), new(int64(80))
+	groups := harness.Must(t, api, &elb.CreateTargetGroupInput{Name: name, Protocol: protocol, Port: port, VpcId: &i.VPC})
+	group := groups.TargetGroups[0].TargetGroupArn
+	harness.Must(t, api, &elb.RegisterTargetsInput{TargetGroupArn: group, Targets: []*elb.TargetDescription{{Id: &i.ID}}})
+	created := harness.Must(t, api, &elb.CreateLoadBalancerInput{Name: name, Subnets: []string{i.Subnet}})
+	harness.Must(t, api, &elb.CreateListenerInput{LoadBalancerArn: created.LoadBalancers[0].LoadBalancerArn,
+		Protocol: protocol, Port: port, DefaultActions: []*elb.Action{{Type: new("forward"), TargetGroupArn: group}}})
+
+	node := h.ec2(t, "DescribeNetworkInterfaces", "Filter.1.Name", "description", "Filter.1.Value.1", "*/web/*")
+	if h.Balancer = harness.Member(node, "publicIp"); h.Balancer == "" {
 		t.Fatal("the load balancer has no public address")
 	}
 	h.awaitBalancer(t)

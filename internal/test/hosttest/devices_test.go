@@ -1,7 +1,6 @@
 package hosttest
 
 import (
-	"encoding/base64"
 	"encoding/json"
 	"os"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // The files of the spare disks, in the machine's directory.
@@ -100,13 +100,10 @@ func (h *host) deviceInventory(t *testing.T) {
 	h.run(t, "umount /srv/spare")
 	h.awaitDevice(t, wholeDisk, adminapi.DeviceCandidate)
 
-	var groups struct {
-		Owner string `xml:"securityGroupInfo>item>ownerId"`
-	}
-	h.ec2(t, &groups, "DescribeSecurityGroups")
+	account := harness.Member(h.ec2(t, "DescribeSecurityGroups"), "ownerId")
 	h.run(t, `mica host device add hosttest --class card --pci 81:00
 		mica host device add hosttest --class zigbee --usb 0403:6001 --account %[1]s
-		mica host device add hosttest --class spare --disk /dev/nvme0n1 --account %[1]s`, groups.Owner)
+		mica host device add hosttest --class spare --disk /dev/nvme0n1 --account %[1]s`, account)
 	expect(t, "the card's IOMMU group", strings.Join(h.hostDevices(t)[card].Members, " "), "0000:81:00.0 0000:81:00.1")
 }
 
@@ -117,13 +114,8 @@ func (h *host) deviceLaunch(t *testing.T) {
 	check(t, os.WriteFile(h.path(sharedDir, "generic.qcow2"), image, 0o644))
 	ami := h.run(t, "%s; mica image import /mnt/generic.qcow2 --name generic --root-size 1 2> /tmp/import.log || { cat /tmp/import.log; false; }",
 		mountShared)
-	var out struct {
-		ID string `xml:"instancesSet>item>instanceId"`
-	}
-	h.ec2(t, &out, "RunInstances", "ImageId", ami, "InstanceType", "card.nano", "MinCount", "1", "MaxCount", "1",
-		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "mica:devices",
-		"TagSpecification.1.Tag.1.Value", "zigbee,spare", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
-	h.DeviceInstance = out.ID
+	h.DeviceInstance = h.runInstance(t, ami, "InstanceType", "card.nano", "TagSpecification.1.ResourceType", "instance",
+		"TagSpecification.1.Tag.1.Key", "mica:devices", "TagSpecification.1.Tag.1.Value", "zigbee,spare")
 	h.useDeviceInstance(t)
 	h.awaitState(t, "running")
 }
@@ -212,17 +204,17 @@ func (h *host) devicesFreed(t *testing.T) {
 		expect(t, "the card's drivers on the host", h.cardDrivers(t), "ahci none")
 		expect(t, "the stick", h.hostDevices(t)[stick].State, adminapi.DeviceKept)
 	}
-	h.ec2(t, nil, "StopInstances", "InstanceId.1", h.Instance)
+	h.ec2(t, "StopInstances", "InstanceId.1", h.Instance)
 	expectFreed()
 	expect(t, "the stick's driver on the host", h.run(t, "basename $(readlink /sys/bus/usb/devices/1-1:1.0/driver)"), "ftdi_sio")
 
-	h.ec2(t, nil, "ModifyInstanceMaintenanceOptions", "InstanceId", h.Instance, "AutoRecovery", "disabled")
-	h.ec2(t, nil, "StartInstances", "InstanceId.1", h.Instance)
+	h.ec2(t, "ModifyInstanceMaintenanceOptions", "InstanceId", h.Instance, "AutoRecovery", "disabled")
+	h.ec2(t, "StartInstances", "InstanceId.1", h.Instance)
 	h.awaitState(t, "running")
 	expect(t, "the card's drivers on the host", h.cardDrivers(t), "vfio-pci vfio-pci")
 	h.run(t, "kill -9 %s", h.qemuPID(t))
 	expectFreed()
 
-	h.ec2(t, nil, "TerminateInstances", "InstanceId.1", h.Instance)
+	h.ec2(t, "TerminateInstances", "InstanceId.1", h.Instance)
 	h.awaitDevice(t, stick, adminapi.DeviceFree)
 }

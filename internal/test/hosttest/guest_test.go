@@ -2,7 +2,6 @@ package hosttest
 
 import (
 	"context"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"net"
@@ -73,12 +72,7 @@ func (h *host) awaitGuest(t *testing.T) {
 func (h *host) launch(t *testing.T) {
 	image := h.run(t, "%s; mica image import /mnt/tiny.qcow2 --name tiny --root-size 1 2> /tmp/import.log || { cat /tmp/import.log; false; }",
 		mountShared)
-	var out struct {
-		ID string `xml:"instancesSet>item>instanceId"`
-	}
-	h.ec2(t, &out, "RunInstances", "ImageId", image, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
-		"HibernationOptions.Configured", "true", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
-	h.Instance = out.ID
+	h.Instance = h.runInstance(t, image, "HibernationOptions.Configured", "true")
 	h.awaitGuest(t)
 	expect(t, "the instance ID in the guest's metadata", h.guest(t, "wget -q -O - --header "+
 		`"X-aws-ec2-metadata-token: $(cat /run/imds-token)" http://169.254.169.254/latest/meta-data/instance-id`), h.Instance)
@@ -123,10 +117,10 @@ func (h *host) bootCount(t *testing.T) int {
 
 func (h *host) hibernation(t *testing.T) {
 	h.guest(t, "echo remembered > /run/only-in-memory")
-	h.ec2(t, nil, "StopInstances", "InstanceId.1", h.Instance, "Hibernate", "true")
+	h.ec2(t, "StopInstances", "InstanceId.1", h.Instance, "Hibernate", "true")
 	h.awaitState(t, "stopped")
 	expect(t, "QEMU processes of a hibernated guest", h.run(t, "pgrep qemu-system || test $? = 1"), "")
-	h.ec2(t, nil, "StartInstances", "InstanceId.1", h.Instance)
+	h.ec2(t, "StartInstances", "InstanceId.1", h.Instance)
 	h.awaitGuest(t)
 	expect(t, "a file in the guest's memory", h.guest(t, "cat /run/only-in-memory || true"), "remembered")
 	expect(t, "the data volume", h.read(t, h.Data, 0), dataAfterSnapshot)
@@ -137,7 +131,7 @@ func (h *host) terminate(t *testing.T) {
 	if h.instanceProfiles(t) == "" {
 		t.Error("the running instance has no files in /etc/apparmor.d/libvirt")
 	}
-	h.ec2(t, nil, "TerminateInstances", "InstanceId.1", h.Instance)
+	h.ec2(t, "TerminateInstances", "InstanceId.1", h.Instance)
 	wait(t, "the instance to be terminated", func() bool { return h.instance(t).State == "terminated" })
 	wait(t, "the domain to be removed", func() bool { return h.run(t, "virsh list --all --name") == "" })
 	wait(t, "the instance's AppArmor files to be removed", func() bool { return h.instanceProfiles(t) == "" })

@@ -100,7 +100,7 @@ func (h *host) doctor(t *testing.T) {
 // startService checks that the API answers as soon as systemctl returns, and opens the default security group.
 func (h *host) startService(t *testing.T) {
 	h.run(t, "systemctl enable --now mica")
-	h.ec2(t, nil, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
+	h.ec2(t, "AuthorizeSecurityGroupIngress", "GroupName", "default", "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
 }
 
 func (h *host) restart(t *testing.T) {

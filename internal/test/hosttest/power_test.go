@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // Blocks of the loading volume that the guest writes. They are in the volume's own file, and not in its snapshot.
@@ -79,15 +81,12 @@ func (h *host) powerCut(t *testing.T) {
 	h.provokeDenial(t)
 	h.write(t, h.Loading, blockBeforePowerCut, "before-power-cut")
 	tag := fmt.Sprint("boot-", boots)
-	h.ec2(t, nil, "CreateTags", "ResourceId.1", h.Instance, "Tag.1.Key", "last-change", "Tag.1.Value", tag)
+	h.ec2(t, "CreateTags", "ResourceId.1", h.Instance, "Tag.1.Key", "last-change", "Tag.1.Value", tag)
 	h.cutPower(t)
 
 	h.powerOn(t)
-	var tags struct {
-		Value string `xml:"tagSet>item>value"`
-	}
-	h.ec2(t, &tags, "DescribeTags", "Filter.1.Name", "key", "Filter.1.Value.1", "last-change")
-	expect(t, "a tag created before the power cut", tags.Value, tag)
+	tags := h.ec2(t, "DescribeTags", "Filter.1.Name", "key", "Filter.1.Value.1", "last-change")
+	expect(t, "a tag created before the power cut", harness.Member(tags, "value"), tag)
 	expect(t, "the guest's boots", h.bootCount(t), boots+1)
 	expect(t, "a block written before the power cut", h.read(t, h.Loading, blockBeforePowerCut), "before-power-cut")
 	h.expectLoading(t, "power-cut")

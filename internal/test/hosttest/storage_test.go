@@ -78,7 +78,7 @@ func (h *host) snapshot(t *testing.T) {
 	}
 	h.LargeSnapshot = h.createSnapshot(t, h.Large)
 	h.awaitSnapshot(t, h.LargeSnapshot)
-	h.ec2(t, nil, "DetachVolume", "VolumeId", h.Large)
+	h.ec2(t, "DetachVolume", "VolumeId", h.Large)
 	h.awaitVolume(t, h.Large, "available")
 }
 
@@ -93,7 +93,7 @@ func (h *host) detachDuringSnapshot(t *testing.T) {
 		backup, _ := h.try("virsh backup-dumpxml " + h.domain()) // fails until there is a backup
 		return strings.Contains(backup, "<scratch")
 	})
-	h.ec2(t, nil, "DetachVolume", "VolumeId", h.Encrypted)
+	h.ec2(t, "DetachVolume", "VolumeId", h.Encrypted)
 	h.awaitVolume(t, h.Encrypted, "available")
 	h.write(t, h.Data, 0, dataAfterSnapshot) // QEMU copies the old block to the scratch file
 	expect(t, "the snapshot after the detach", h.snapshotState(t, snapshot), "pending")

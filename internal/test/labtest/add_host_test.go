@@ -37,7 +37,7 @@ func TestAddHostToASingleMachine(t *testing.T) {
 	launch := func(script string) (id, privateIP string) {
 		out := c.awaitAnswer(t, "<instanceId>", "RunInstances", "ImageId", ami, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
 			"UserData", base64.StdEncoding.EncodeToString([]byte("#!/bin/sh\n"+script)))
-		return between(out, "<instanceId>", "</instanceId>"), between(out, "<privateIpAddress>", "</privateIpAddress>")
+		return member(out, "instanceId"), member(out, "privateIpAddress")
 	}
 	first, firstIP := launch(`head -c 307200 /dev/zero > /www/file; echo "serving with MTU $(cat /sys/class/net/eth0/mtu)"`)
 	c.awaitConsole(t, first, "serving with MTU 1500")
@@ -88,7 +88,7 @@ func (c *cluster) awaitConsole(t *testing.T, id, want string) {
 	t.Helper()
 	testkit.Wait(t, deadline, id+" to print "+want, func() bool {
 		out := c.awaitAnswer(t, "<instanceId>", "GetConsoleOutput", "InstanceId", id, "Latest", "true")
-		text, _ := base64.StdEncoding.DecodeString(between(out, "<output>", "</output>"))
+		text, _ := base64.StdEncoding.DecodeString(member(out, "output"))
 		return strings.Contains(string(text), want)
 	})
 }

@@ -24,7 +24,7 @@ func TestARM64Guest(t *testing.T) {
 		arm := []string{"--guest-arch", "arm64", "--accel", "auto"}
 		s.Servers, s.NodeFlags = 1, map[string][]string{"h2": arm, "h3": arm}
 	}))
-	c.group = between(c.ask(t, "CreateSecurityGroup", "GroupName", "all", "GroupDescription", "all"), "<groupId>", "</groupId>")
+	c.group = member(c.ask(t, "CreateSecurityGroup", "GroupName", "all", "GroupDescription", "all"), "groupId")
 	c.ask(t, "AuthorizeSecurityGroupIngress", "GroupId", c.group, "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
 
 	const userData = shell + "uname -m > /run/from-user-data\n"
@@ -76,9 +76,9 @@ func TestARM64Guest(t *testing.T) {
 	v.read(t, g)
 
 	t.Log("an image of it boots with its UEFI variables")
-	ami := between(c.ask(t, "CreateImage", "InstanceId", g.ID, "Name", "copy", "NoReboot", "true"), "<imageId>", "</imageId>")
+	ami := member(c.ask(t, "CreateImage", "InstanceId", g.ID, "Name", "copy", "NoReboot", "true"), "imageId")
 	c.awaitText(t, "<imageState>available<", "DescribeImages", "ImageId.1", ami)
-	if out := c.ask(t, "DescribeImageAttribute", "ImageId", ami, "Attribute", "uefiData"); between(out, "<value>", "</value>") == "" {
+	if out := c.ask(t, "DescribeImageAttribute", "ImageId", ami, "Attribute", "uefiData"); member(out, "value") == "" {
 		t.Errorf("the image has no UEFI variables: %s", out)
 	}
 	c.terminate(t, g.ID)
@@ -89,8 +89,8 @@ func TestARM64Guest(t *testing.T) {
 func (c *cluster) insertCD(t *testing.T, g guest, text string) {
 	t.Helper()
 	iso := c.importFile(t, guestimg.DataISO(t, text), "--arch", "arm64")
-	snapshot := between(c.ask(t, "DescribeImages", "ImageId.1", iso), "<snapshotId>", "</snapshotId>")
-	volume := between(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", region+"a", "ClientToken", text), "<volumeId>", "</volumeId>")
+	snapshot := member(c.ask(t, "DescribeImages", "ImageId.1", iso), "snapshotId")
+	volume := member(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", region+"a", "ClientToken", text), "volumeId")
 	c.ask(t, "AttachVolume", "VolumeId", volume, "InstanceId", g.ID, "Device", "/dev/sr1")
 	c.awaitText(t, "<status>attached<", "DescribeVolumes", "VolumeId.1", volume)
 	g.prints(t, "mkdir /cd; mount -t iso9660 -o ro /dev/sr1 /cd; cat /cd/hello", text)
@@ -115,7 +115,7 @@ func (c *cluster) launchImage(t *testing.T, ami, instanceType, userData string) 
 	t.Helper()
 	out := c.ask(t, "RunInstances", "ImageId", ami, "InstanceType", instanceType, "MinCount", "1", "MaxCount", "1", "ClientToken", ami,
 		"SecurityGroupId.1", c.group, "HibernationOptions.Configured", "true", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
-	return between(out, "<instanceId>", "</instanceId>")
+	return member(out, "instanceId")
 }
 
 // prints fails the test unless a command's output in the guest contains a text.

@@ -82,7 +82,7 @@ func newBGPLab(t *testing.T) bgpLab {
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1")
 	must(t, err)
 	l.ami = strings.TrimSpace(ami)
-	l.group = between(l.ask(t, "CreateSecurityGroup", "GroupName", "lab", "GroupDescription", "all"), "<groupId>", "</groupId>")
+	l.group = member(l.ask(t, "CreateSecurityGroup", "GroupName", "lab", "GroupDescription", "all"), "groupId")
 	l.ask(t, "AuthorizeSecurityGroupIngress", "GroupId", l.group, "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
 	testkit.Wait(t, deadline, "both hosts to report their session", func() bool { return l.established(t, "h1") && l.established(t, "h2") })
 	return l

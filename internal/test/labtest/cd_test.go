@@ -26,9 +26,9 @@ func TestMigrateWithACD(t *testing.T) {
 	id := c.launch(t, c.group, shell)
 	g := c.settled(t, id)
 
-	snapshot := between(c.ask(t, "DescribeImages", "ImageId.1", cd), "<snapshotId>", "</snapshotId>")
-	zone := between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<availabilityZone>", "</availabilityZone>")
-	volume := between(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", zone, "ClientToken", "cd"), "<volumeId>", "</volumeId>")
+	snapshot := member(c.ask(t, "DescribeImages", "ImageId.1", cd), "snapshotId")
+	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "availabilityZone")
+	volume := member(c.ask(t, "CreateVolume", "SnapshotId", snapshot, "AvailabilityZone", zone, "ClientToken", "cd"), "volumeId")
 	c.ask(t, "AttachVolume", "VolumeId", volume, "InstanceId", id, "Device", "/dev/sr1")
 	testkit.Wait(t, deadline, "the CD to be inserted", func() bool {
 		return strings.Contains(c.ask(t, "DescribeVolumes", "VolumeId.1", volume), "<status>attached<")

@@ -26,13 +26,13 @@ func TestVolumesInCeph(t *testing.T) {
 	c.logsOf(t)
 	must(t, err)
 	g, other := c.Guests[0], c.Guests[1]
-	zone := between(c.ask(t, "DescribeInstances", "InstanceId.1", g.ID), "<availabilityZone>", "</availabilityZone>")
+	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", g.ID), "availabilityZone")
 	var l *ledger
 	for _, encrypted := range []string{"true", "false"} {
 		made := c.ask(t, "CreateVolume", "AvailabilityZone", zone, "Size", "1", "Encrypted", encrypted, "ClientToken", encrypted)
-		l = newLedger(t, &volume{c: c, id: between(made, "<volumeId>", "</volumeId>")})
+		l = newLedger(t, &volume{c: c, id: member(made, "volumeId")})
 		snapshot := func() string {
-			return between(c.ask(t, "CreateSnapshot", "VolumeId", l.id), "<snapshotId>", "</snapshotId>")
+			return member(c.ask(t, "CreateSnapshot", "VolumeId", l.id), "snapshotId")
 		}
 		l.attach(t, other)
 		l.put(other, l.some())

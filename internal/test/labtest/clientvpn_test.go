@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,10 +17,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
 	"github.com/micacloud/mica/internal/crypto/vpnca"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 	"github.com/micacloud/mica/netplane/kernel/netns"
 )
@@ -34,7 +33,7 @@ func TestClientVPN(t *testing.T) {
 	s := newVPNSite(t)
 	laptop, phone := s.device(t, 0), s.device(t, 1)
 	laptopProfile := s.mica(t, "vpn", "add", "laptop", "--subnet", s.subnet, "--output", "-")
-	s.endpoint = between(s.ask(t, "DescribeClientVpnEndpoints"), "<clientVpnEndpointId>", "</clientVpnEndpointId>")
+	s.endpoint = member(s.ask(t, "DescribeClientVpnEndpoints"), "clientVpnEndpointId")
 	s.callJSON(t, "logs", "Logs_20140328.CreateLogGroup", `{"logGroupName":"vpn"}`)
 	s.change(t, "ModifyClientVpnEndpoint", "ConnectionLogOptions.Enabled", "true", "ConnectionLogOptions.CloudwatchLogGroup", "vpn")
 	// These routes and rules must not open the metadata service or the other clients.
@@ -71,7 +70,7 @@ func TestClientVPN(t *testing.T) {
 		laptop.echo(t, s.guest)
 	})
 	step("the connection is terminated", func() {
-		id := between(s.change(t, "DescribeClientVpnConnections"), "<connectionId>", "</connectionId>")
+		id := member(s.change(t, "DescribeClientVpnConnections"), "connectionId")
 		s.change(t, "TerminateClientVpnConnections", "ConnectionId", id)
 		laptop.await(t, "server-pushed-halt")
 	})
@@ -102,19 +101,19 @@ func newVPNSite(t *testing.T) *vpnSite {
 		return strings.Contains(out, "2 of 2 hosts are up")
 	})
 	s.ami = strings.TrimSpace(s.mica(t, "image", "import", guestimg.Tiny(t), "--name", "tiny", "--root-size", "1"))
-	vpc := between(s.ask(t, "CreateVpc", "CidrBlock", vpnVPC), "<vpcId>", "</vpcId>")
+	vpc := member(s.ask(t, "CreateVpc", "CidrBlock", vpnVPC), "vpcId")
 	subnet := func(block string) string {
-		return between(s.ask(t, "CreateSubnet", "VpcId", vpc, "CidrBlock", block, "AvailabilityZone", region+"a"), "<subnetId>", "</subnetId>")
+		return member(s.ask(t, "CreateSubnet", "VpcId", vpc, "CidrBlock", block, "AvailabilityZone", region+"a"), "subnetId")
 	}
 	s.subnet = subnet("10.20.1.0/24")
 	// The guest admits only the echo port, and only from the group that the endpoint will have.
-	source := between(s.ask(t, "DescribeSecurityGroups", "Filter.1.Name", "vpc-id", "Filter.1.Value.1", vpc), "<groupId>", "</groupId>")
-	s.group = between(s.ask(t, "CreateSecurityGroup", "VpcId", vpc, "GroupName", "private", "GroupDescription", "private"), "<groupId>", "</groupId>")
+	source := member(s.ask(t, "DescribeSecurityGroups", "Filter.1.Name", "vpc-id", "Filter.1.Value.1", vpc), "groupId")
+	s.group = member(s.ask(t, "CreateSecurityGroup", "VpcId", vpc, "GroupName", "private", "GroupDescription", "private"), "groupId")
 	s.ask(t, "AuthorizeSecurityGroupIngress", "GroupId", s.group, "IpPermissions.1.IpProtocol", "tcp",
 		"IpPermissions.1.FromPort", "7", "IpPermissions.1.ToPort", "7", "IpPermissions.1.Groups.1.GroupId", source)
 	out := s.ask(t, "RunInstances", "ImageId", s.ami, "InstanceType", smallest, "MinCount", "1", "MaxCount", "1",
 		"SubnetId", subnet("10.20.2.0/24"), "SecurityGroupId.1", s.group, "ClientToken", "guest")
-	s.instance, s.guest = between(out, "<instanceId>", "</instanceId>"), between(out, "<privateIpAddress>", "</privateIpAddress>")
+	s.instance, s.guest = member(out, "instanceId"), member(out, "privateIpAddress")
 	// The server is to start on the other host, which the test later powers off.
 	testkit.Wait(t, deadline, "the guest to start", func() bool { _, pid := s.find(t, s.instance); return pid != 0 })
 	host, _ := s.find(t, s.instance)
@@ -137,19 +136,9 @@ func (s *vpnSite) change(t *testing.T, action string, params ...string) string {
 
 func (s *vpnSite) callJSON(t *testing.T, service, target, body string) string {
 	t.Helper()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, s.Spec.Endpoint(s.Spec.Nodes()[0])+"/", strings.NewReader(body))
+	response, err := harness.JSON(service, target, body).Call(t.Context(), s.api(s.Spec.Nodes()[0].Name))
 	must(t, err)
-	r.Header.Set("Content-Type", "application/x-amz-json-1.1")
-	r.Header.Set("X-Amz-Target", target)
-	must(t, auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}.Sign(r, []byte(body), time.Now()))
-	answer, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}).Do(r)
-	must(t, err)
-	defer answer.Body.Close()
-	text, err := io.ReadAll(answer.Body)
-	if err != nil || answer.StatusCode != http.StatusOK {
-		t.Fatalf("%s: %v %s", target, err, text)
-	}
-	return string(text)
+	return response
 }
 
 // server returns the host and the process of the endpoint's OpenVPN.
@@ -199,7 +188,7 @@ func (s *vpnSite) unprivileged(t *testing.T) {
 
 func (s *vpnSite) withoutAgent(t *testing.T, laptop *vpnDevice, open net.Conn) {
 	host, pid := s.server(t)
-	before := between(s.change(t, "DescribeClientVpnConnections"), "<connectionId>", "</connectionId>")
+	before := member(s.change(t, "DescribeClientVpnConnections"), "connectionId")
 	must(t, s.Hold(host, "agent"))
 	must(t, s.Kill(host, "agent"))
 	must(t, echoes(open, time.Minute))

@@ -13,17 +13,17 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/micacloud/mica/internal/test/harness"
-
-	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -163,7 +163,7 @@ func (c *cluster) begin(t testing.TB) error {
 	for i, g := range c.Guests {
 		out := c.ask(t, "DescribeInstances", "InstanceId.1", g.ID)
 		if strings.Contains(out, "<name>stopped</name>") {
-			t.Logf("%s was left stopped: %s", g.ID, between(out, "<stateReason>", "</stateReason>"))
+			t.Logf("%s was left stopped: %s", g.ID, member(out, "stateReason"))
 			c.ask(t, "StartInstances", "InstanceId.1", g.ID)
 		}
 		c.Guests[i] = c.settled(t, g.ID)
@@ -194,28 +194,23 @@ func (c *cluster) aws(out any, args ...string) error {
 	return json.Unmarshal([]byte(answer), out)
 }
 
-// versions are those of the services' APIs.
-var versions = map[string]string{"ec2": "2016-11-15", "autoscaling": "2011-01-01", "elasticloadbalancing": "2015-12-01"}
+var member = harness.Member
 
-// call makes one signed call to one server. The action is EC2's, or written as SERVICE:ACTION.
-func (c *cluster) call(ctx context.Context, server, action string, params ...string) (string, error) {
-	service := "ec2"
-	if other, name, ok := strings.Cut(action, ":"); ok {
-		service, action = other, name
-	}
+// api returns a client of one server.
+func (c *cluster) api(server string) *client.Client {
 	endpoint := ""
 	for _, n := range c.Spec.Nodes() {
 		if n.Name == server {
 			endpoint = c.Spec.Endpoint(n)
 		}
 	}
-	signer := auth.Signer{AccessKey: accessKey, Secret: secretKey, Region: region, Service: service}
-	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	status, b, err := harness.Call(ctx, client, signer, endpoint, harness.Form(action, versions[service], params...))
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%s: %d %s: %s", action, status, http.StatusText(status), b)
-	}
-	return string(b), err
+	web := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	return harness.Client(web, endpoint, region, accessKey, secretKey)
+}
+
+// call makes one call to one server. The action is EC2's, or written as SERVICE:ACTION.
+func (c *cluster) call(ctx context.Context, server, action string, params ...string) (string, error) {
+	return harness.Call(ctx, c.api(server), action, params...)
 }
 
 // servers are the names of the servers.
@@ -273,9 +268,10 @@ func (c *cluster) leader(server string) string {
 	return ""
 }
 
-// find returns the node and the process of a guest that runs.
-func (c *cluster) find(t testing.TB, id string) (host string, pid int) {
+// processes returns all processes of a guest, by node.
+func (c *cluster) processes(t testing.TB, id string) map[string][]int {
 	t.Helper()
+	out := map[string][]int{}
 	for _, n := range c.Spec.Nodes() {
 		if !n.Host {
 			continue
@@ -286,8 +282,20 @@ func (c *cluster) find(t testing.TB, id string) (host string, pid int) {
 		}
 		for _, p := range all {
 			if p.Guest == id {
-				return n.Name, p.Pid
+				out[n.Name] = append(out[n.Name], p.Pid)
 			}
+		}
+	}
+	return out
+}
+
+// find returns the node and the process of a guest that runs, on any host except some.
+func (c *cluster) find(t testing.TB, id string, except ...string) (host string, pid int) {
+	t.Helper()
+	all := c.processes(t, id)
+	for _, n := range c.Spec.Nodes() {
+		if pids := all[n.Name]; len(pids) > 0 && !slices.Contains(except, n.Name) {
+			return n.Name, pids[0]
 		}
 	}
 	return "", 0
@@ -299,10 +307,10 @@ func (c *cluster) settled(t testing.TB, id string) guest {
 	g := guest{ID: id}
 	testkit.Wait(t, deadline, id+" to answer", func() bool {
 		out := c.ask(t, "DescribeInstances", "InstanceId.1", id)
-		if between(out, "<instanceState>", "</instanceState>") == "" || !strings.Contains(out, "<name>running</name>") {
+		if member(out, "instanceState") == "" || !strings.Contains(out, "<name>running</name>") {
 			return false
 		}
-		g.Address = between(out, "<ipAddress>", "</ipAddress>")
+		g.Address = member(out, "ipAddress")
 		g.Host, g.Pid = c.find(t, id)
 		return g.Pid != 0 && g.answers() == nil
 	})
@@ -364,13 +372,4 @@ func (c *cluster) whole(t testing.TB) {
 		last = ""
 		return true
 	})
-}
-
-func between(s, from, to string) string {
-	_, s, ok := strings.Cut(s, from)
-	if !ok {
-		return ""
-	}
-	s, _, _ = strings.Cut(s, to)
-	return strings.TrimSpace(s)
 }

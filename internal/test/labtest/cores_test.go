@@ -66,7 +66,8 @@ func wantPinned(t *testing.T, g guest, cpu int) {
 	vcpu := ""
 	for _, file := range threads {
 		if status, _ := os.ReadFile(file); strings.HasPrefix(string(status), "Name:\tCPU ") {
-			vcpu = between(string(status), "Cpus_allowed_list:\t", "\n")
+			_, vcpu, _ = strings.Cut(string(status), "Cpus_allowed_list:\t")
+			vcpu, _, _ = strings.Cut(vcpu, "\n")
 		}
 	}
 	memory, _ := os.ReadFile(fmt.Sprintf("/proc/%d/numa_maps", g.Pid))

@@ -62,7 +62,7 @@ func (c *cluster) stuff(t *testing.T, what string, ok func() bool) {
 	for n := range keys {
 		name := fmt.Sprintf("stuff-%d-%d", time.Now().UnixNano(), n)
 		c.askOthers(t, "", "CreateKeyPair", "KeyName", name, "KeyType", "ed25519")
-		params = append(params, fmt.Sprint("ResourceId.", n+1), between(c.ask(t, "DescribeKeyPairs", "KeyName.1", name), "<keyPairId>", "</keyPairId>"))
+		params = append(params, fmt.Sprint("ResourceId.", n+1), member(c.ask(t, "DescribeKeyPairs", "KeyName.1", name), "keyPairId"))
 	}
 	begun, size := time.Now(), 0
 	for round := 0; !ok(); round++ {

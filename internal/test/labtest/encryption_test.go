@@ -105,7 +105,7 @@ func (c *cluster) capture(t *testing.T, node, device, filter string, prefix ...s
 // mirrors creates a session from one guest to another, and waits until a text that the source receives reaches the target's tap.
 func (c *cluster) mirrors(t *testing.T, source, target guest, text string) {
 	field := func(name, action string, params ...string) string {
-		return between(c.ask(t, action, params...), "<"+name+">", "</"+name+">")
+		return member(c.ask(t, action, params...), name)
 	}
 	of := func(g guest, name string) string { return field(name, "DescribeInstances", "InstanceId.1", g.ID) }
 	filter := field("trafficMirrorFilterId", "CreateTrafficMirrorFilter")

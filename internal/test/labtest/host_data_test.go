@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -31,11 +33,10 @@ func TestCommandsForAHostsData(t *testing.T) {
 	need(t)
 	w := newLabWorld(t, oneServer)
 	w.mica("host", "cordon", "h2")
-	var launched struct {
-		ID string `xml:"instancesSet>item>instanceId"`
-	}
-	must(t, w.EC2(t.Context(), "RunInstances", &launched, "ImageId", w.Image(false), "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
-		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", "db"))
+	_, err := harness.Launch(t.Context(), &client.Client{Send: w.Send}, w.Image(false),
+		"TagSpecification.1.ResourceType", "instance",
+		"TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", "db")
+	must(t, err)
 	w.awaitOutput(`db.*running.*h1`, "ls")
 	w.mica("host", "uncordon", "h2")
 	w.mica("stop", "db", "--force")

@@ -18,13 +18,13 @@ import (
 func (l ipv6Lab) launchIPv6Only(t *testing.T, image, userData string) (id, ipv6 string, console func() string) {
 	ami, err := l.Mica(t.Context(), "s1", "image", "import", image, "--name", "guest")
 	must(t, err)
-	block := between(l.ask(t, "DescribeVpcs"), "<ipv6CidrBlock>", "</ipv6CidrBlock>")
-	zone := between(l.ask(t, "DescribeSubnets", "SubnetId.1", l.subnet), "<availabilityZone>", "</availabilityZone>")
+	block := member(l.ask(t, "DescribeVpcs"), "ipv6CidrBlock")
+	zone := member(l.ask(t, "DescribeSubnets", "SubnetId.1", l.subnet), "availabilityZone")
 	subnet := l.ask(t, "CreateSubnet", "VpcId", l.vpc, "AvailabilityZone", zone, "Ipv6Native", "true", "Ipv6CidrBlock", testkit.Subnet6(block, 2))
 	out := l.ask(t, "RunInstances", "ImageId", strings.TrimSpace(ami), "InstanceType", "t2.micro", "MinCount", "1", "MaxCount", "1",
-		"ClientToken", "ipv6-only", "SubnetId", between(subnet, "<subnetId>", "</subnetId>"), "SecurityGroupId.1", l.group,
+		"ClientToken", "ipv6-only", "SubnetId", member(subnet, "subnetId"), "SecurityGroupId.1", l.group,
 		"EnablePrimaryIpv6", "true", "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
-	id = between(out, "<instanceId>", "</instanceId>")
+	id = member(out, "instanceId")
 	console = func() (all string) {
 		for _, host := range []string{"h1", "h2"} {
 			said, _ := os.ReadFile(fmt.Sprintf("%s/%s/data/instances/%s/console.log", l.Dir, host, id)) // if there is one
@@ -37,7 +37,7 @@ func (l ipv6Lab) launchIPv6Only(t *testing.T, image, userData string) (id, ipv6 
 			t.Logf("the console ends:\n%s", said[max(0, len(said)-6000):])
 		}
 	})
-	return id, between(out, "<ipv6Address>", "</ipv6Address>"), console
+	return id, member(out, "ipv6Address"), console
 }
 
 // TestServicesInIPv6OnlySubnet uses the tiny guest, whose kernel has no IPv6, so it tests only the link-local address.

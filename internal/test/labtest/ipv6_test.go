@@ -54,13 +54,13 @@ func newIPv6Lab(t *testing.T) ipv6Lab {
 	}
 
 	subnet := l.ask(t, "DescribeSubnets")
-	l.vpc, l.subnet = between(subnet, "<vpcId>", "</vpcId>"), between(subnet, "<subnetId>", "</subnetId>")
-	block := between(l.ask(t, "AssociateVpcCidrBlock", "VpcId", l.vpc, "AmazonProvidedIpv6CidrBlock", "true"), "<ipv6CidrBlock>", "</ipv6CidrBlock>")
+	l.vpc, l.subnet = member(subnet, "vpcId"), member(subnet, "subnetId")
+	block := member(l.ask(t, "AssociateVpcCidrBlock", "VpcId", l.vpc, "AmazonProvidedIpv6CidrBlock", "true"), "ipv6CidrBlock")
 	l.ask(t, "AssociateSubnetCidrBlock", "SubnetId", l.subnet, "Ipv6CidrBlock", testkit.Subnet6(block, 1))
 	l.ask(t, "CreateRoute", "DestinationIpv6CidrBlock", "::/0",
-		"RouteTableId", between(l.ask(t, "DescribeRouteTables"), "<routeTableId>", "</routeTableId>"),
-		"GatewayId", between(l.ask(t, "DescribeInternetGateways"), "<internetGatewayId>", "</internetGatewayId>"))
-	l.group = between(l.ask(t, "CreateSecurityGroup", "GroupName", "lab", "GroupDescription", "IPv6"), "<groupId>", "</groupId>")
+		"RouteTableId", member(l.ask(t, "DescribeRouteTables"), "routeTableId"),
+		"GatewayId", member(l.ask(t, "DescribeInternetGateways"), "internetGatewayId"))
+	l.group = member(l.ask(t, "CreateSecurityGroup", "GroupName", "lab", "GroupDescription", "IPv6"), "groupId")
 	l.allow(t, "2323", "IpRanges.1.CidrIp", "0.0.0.0/0")
 	l.allow(t, "80", "Ipv6Ranges.1.CidrIpv6", "::/0")
 	return l
@@ -133,12 +133,12 @@ var balancerTypes = map[string]string{"HTTP": "application", "TCP": "network"}
 // balance creates a dual-stack load balancer that forwards port 80 to an instance, over the family that targetType names.
 func (l ipv6Lab) balance(t *testing.T, protocol, targetType, instance string) (arn, name string) {
 	t.Helper()
-	group := between(l.ask(t, "elasticloadbalancing:CreateTargetGroup", "Name", protocol, "Protocol", protocol, "Port", "80", "VpcId", l.vpc,
-		"IpAddressType", targetType, "HealthCheckIntervalSeconds", "10", "HealthCheckTimeoutSeconds", "9"), "<TargetGroupArn>", "</TargetGroupArn>")
+	group := member(l.ask(t, "elasticloadbalancing:CreateTargetGroup", "Name", protocol, "Protocol", protocol, "Port", "80", "VpcId", l.vpc,
+		"IpAddressType", targetType, "HealthCheckIntervalSeconds", "10", "HealthCheckTimeoutSeconds", "9"), "TargetGroupArn")
 	l.ask(t, "elasticloadbalancing:RegisterTargets", "TargetGroupArn", group, "Targets.member.1.Id", instance)
 	created := l.ask(t, "elasticloadbalancing:CreateLoadBalancer", "Name", protocol, "Type", balancerTypes[protocol], "IpAddressType", "dualstack",
 		"Subnets.member.1", l.subnet, "SecurityGroups.member.1", l.group)
-	arn, name = between(created, "<LoadBalancerArn>", "</LoadBalancerArn>"), between(created, "<DNSName>", "</DNSName>")
+	arn, name = member(created, "LoadBalancerArn"), member(created, "DNSName")
 	l.ask(t, "elasticloadbalancing:CreateListener", "LoadBalancerArn", arn, "Protocol", protocol, "Port", "80",
 		"DefaultActions.member.1.Type", "forward", "DefaultActions.member.1.TargetGroupArn", group)
 	return arn, name
@@ -268,7 +268,7 @@ func (l ipv6Lab) launchDebian(t *testing.T) (a, b *debianGuest) {
 			"ClientToken", fmt.Sprint("debian", n), "SubnetId", l.subnet, "SecurityGroupId.1", l.group, "Ipv6AddressCount", "1", "EnablePrimaryIpv6", "true",
 			"MetadataOptions.HttpTokens", "required", "MetadataOptions.HttpProtocolIpv6", map[bool]string{true: "enabled", false: "disabled"}[g == a],
 			"PrivateDnsNameOptions.EnableResourceNameDnsAAAARecord", "true", "UserData", base64.StdEncoding.EncodeToString([]byte(debianServices)))
-		g.id, g.ipv6 = between(out, "<instanceId>", "</instanceId>"), between(out, "<ipv6Address>", "</ipv6Address>")
+		g.id, g.ipv6 = member(out, "instanceId"), member(out, "ipv6Address")
 		t.Cleanup(func() {
 			if t.Failed() {
 				said, _ := os.ReadFile(fmt.Sprintf("%s/%s/data/instances/%s/console.log", l.Dir, l.onlyOn(t, g.id), g.id)) // if there is one
@@ -278,7 +278,7 @@ func (l ipv6Lab) launchDebian(t *testing.T) (a, b *debianGuest) {
 	}
 	for _, g := range []*debianGuest{a, b} {
 		testkit.Wait(t, 4*deadline, g.id+" to run its user data", func() bool {
-			public := between(l.ask(t, "DescribeInstances", "InstanceId.1", g.id), "<ipAddress>", "</ipAddress>")
+			public := member(l.ask(t, "DescribeInstances", "InstanceId.1", g.id), "ipAddress")
 			if public == "" {
 				return false
 			}

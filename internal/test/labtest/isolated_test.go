@@ -104,7 +104,7 @@ func (c *cluster) isolate(t *testing.T, old guest) (apart time.Duration, ok bool
 	var host string
 	var pid int
 	testkit.Wait(t, deadline, id+" to be started on another host", func() bool {
-		host, pid = c.findBut(t, id, old.Host)
+		host, pid = c.find(t, id, old.Host)
 		return pid != 0
 	})
 	started := startOf(t, pid)
@@ -168,26 +168,6 @@ func (c *cluster) boots(g guest) (n int) {
 		n, _ = strconv.Atoi(string(all[len(all)-1][1]))
 	}
 	return n
-}
-
-// findBut finds a guest's process on any host but one.
-func (c *cluster) findBut(t *testing.T, id, but string) (string, int) {
-	t.Helper()
-	for _, n := range c.Spec.Nodes() {
-		if !n.Host || n.Name == but {
-			continue
-		}
-		all, err := c.Processes(n.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, p := range all {
-			if p.Guest == id {
-				return n.Name, p.Pid
-			}
-		}
-	}
-	return "", 0
 }
 
 // startOf returns when a process started, on the clock that the guardian uses.

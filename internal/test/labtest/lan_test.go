@@ -59,7 +59,7 @@ func TestGuestOnALAN(t *testing.T) {
 	})
 	must(t, s.say())
 
-	account := between(l.ask(t, "DescribeLocalGateways"), "<ownerId>", "</ownerId>")
+	account := member(l.ask(t, "DescribeLocalGateways"), "ownerId")
 	l.mica(t, "lan", "revoke", "home", account)
 	testkit.Wait(t, deadline, "the guest to lose the LAN", func() bool { return !l.lan.Reaches(address + ":7") })
 	l.mica(t, "lan", "grant", "home", account)
@@ -150,9 +150,9 @@ func (l lanLab) replug(t *testing.T, id, address string) {
 	t.Helper()
 	second := []string{"Filter.1.Name", "attachment.device-index", "Filter.1.Value.1", "1"}
 	described := l.ask(t, "DescribeNetworkInterfaces", second...)
-	eni := between(described, "<networkInterfaceId>", "</networkInterfaceId>")
+	eni := member(described, "networkInterfaceId")
 	leases := strings.Count(l.console(t, id), "MICA-TINY: dhcp dev=eth1")
-	l.ask(t, "DetachNetworkInterface", "AttachmentId", between(described, "<attachmentId>", "</attachmentId>"))
+	l.ask(t, "DetachNetworkInterface", "AttachmentId", member(described, "attachmentId"))
 	testkit.Wait(t, deadline, eni+" to be detached", func() bool { return !strings.Contains(l.ask(t, "DescribeNetworkInterfaces", second...), eni) })
 	if l.lan.Reaches(address + ":7") {
 		t.Error("the guest answers on the LAN after its interface was detached")

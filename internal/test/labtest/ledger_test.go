@@ -170,7 +170,7 @@ func (c *cluster) killsBesideVolumes(t *testing.T) {
 			var snapshot string
 			l.whileWriting(by, func() {
 				flushed = l.flushed()
-				snapshot = between(c.ask(t, "CreateSnapshot", "VolumeId", l.id), "<snapshotId>", "</snapshotId>")
+				snapshot = member(c.ask(t, "CreateSnapshot", "VolumeId", l.id), "snapshotId")
 				kill()
 			})
 			c.restored(t, l, snapshot, c.settled(t, c.Guests[other].ID), flushed)
@@ -216,12 +216,12 @@ func (c *cluster) restored(t *testing.T, l *ledger, snapshot string, in guest, f
 	testkit.Wait(t, deadline, snapshot+" to be complete", func() bool {
 		out := c.ask(t, "DescribeSnapshots", "SnapshotId.1", snapshot)
 		if strings.Contains(out, "<status>error</status>") {
-			t.Fatalf("the snapshot failed: %s", between(out, "<statusMessage>", "</statusMessage>"))
+			t.Fatalf("the snapshot failed: %s", member(out, "statusMessage"))
 		}
 		return strings.Contains(out, "<status>completed</status>")
 	})
-	zone := between(c.ask(t, "DescribeInstances", "InstanceId.1", in.ID), "<availabilityZone>", "</availabilityZone>")
-	v := &volume{c: c, id: between(c.ask(t, "CreateVolume", "AvailabilityZone", zone, "SnapshotId", snapshot, "ClientToken", snapshot), "<volumeId>", "</volumeId>")}
+	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", in.ID), "availabilityZone")
+	v := &volume{c: c, id: member(c.ask(t, "CreateVolume", "AvailabilityZone", zone, "SnapshotId", snapshot, "ClientToken", snapshot), "volumeId")}
 	testkit.Wait(t, deadline, v.id+" to be free", func() bool { return v.state(t) == "available" })
 	c.ask(t, "AttachVolume", "VolumeId", v.id, "InstanceId", in.ID, "Device", "/dev/sdg")
 	testkit.Wait(t, deadline, v.id+" to be attached", func() bool { return v.state(t) == "attached" })

@@ -5,19 +5,17 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
 	"github.com/micacloud/mica/deploy/lab"
-	"github.com/micacloud/mica/internal/aws/apierr"
-	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // send makes a request to the servers in turn, until one takes it. A request that may have been carried out is repeated only if it
@@ -66,50 +64,26 @@ func (w *labWorld) sendTo(ctx context.Context, server lab.Node, service, method,
 	return resp.StatusCode, answer, err
 }
 
-// EC2 implements lifetime.API. Every guest gets a shell, and one CPU: with UEFI, the unused second one would spin.
-func (w *labWorld) EC2(ctx context.Context, action string, out any, params ...string) error {
-	form := harness.Form(action, versions["ec2"], params...)
-	for name := range form {
-		if form.Get(name) == "" {
-			form.Del(name)
-		}
-	}
+// Send implements lifetime.API. Every guest gets a shell, and one CPU: with UEFI, the unused second one would spin.
+func (w *labWorld) Send(r *http.Request, service string, body []byte) (*http.Response, error) {
+	form, _ := url.ParseQuery(string(body)) // a body in JSON has no action
+	action := form.Get("Action")
 	if action == "RunInstances" {
 		form.Set("UserData", base64.StdEncoding.EncodeToString([]byte(firmwareShell)))
 		form.Set("CpuOptions.CoreCount", "1")
 		form.Set("CpuOptions.ThreadsPerCore", "1")
+		body = []byte(form.Encode())
 	}
-	header := http.Header{"Content-Type": {"application/x-www-form-urlencoded"}}
-	status, answer, err := w.send(ctx, strings.HasPrefix(action, "Describe"), "ec2", http.MethodPost, "/", header, form.Encode())
-	switch {
-	case err != nil:
-		return err
-	case status != http.StatusOK:
-		return fmt.Errorf("%s: %w", action, apierr.FromResponse(status, answer))
-	case action == "DescribeInstances":
+
+	repeatable := strings.HasPrefix(action, "Describe")
+	status, answer, err := w.send(r.Context(), repeatable, service, r.Method, r.URL.String(), r.Header, string(body))
+	if err != nil {
+		return nil, err
+	}
+	if status == http.StatusOK && action == "DescribeInstances" {
 		w.noteAddresses(answer)
 	}
-	if out == nil {
-		return nil
-	}
-	return xml.Unmarshal(answer, out)
-}
-
-// Jobs implements lifetime.API.
-func (w *labWorld) Jobs(ctx context.Context, action string, in map[string]any, out any) error {
-	body, err := json.Marshal(in)
-	if err != nil {
-		return err
-	}
-	header := http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"MicaJobs." + action}}
-	status, answer, err := w.send(ctx, false, "jobs", http.MethodPost, "/", header, string(body))
-	switch {
-	case err != nil:
-		return err
-	case status != http.StatusOK:
-		return fmt.Errorf("%s: %w", action, apierr.FromResponse(status, answer))
-	}
-	return json.Unmarshal(answer, out)
+	return &http.Response{StatusCode: status, Body: io.NopCloser(bytes.NewReader(answer))}, nil
 }
 
 // Admin implements lifetime.API.

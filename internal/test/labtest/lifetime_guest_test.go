@@ -1,7 +1,6 @@
 package labtest
 
 import (
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"net"
@@ -9,7 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/hostagent/guest/boot"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/lifetime"
 )
 
@@ -31,15 +33,10 @@ const (
 
 // noteAddresses remembers where guests are, so that they can be reached while the servers are off.
 func (w *labWorld) noteAddresses(described []byte) {
-	var out struct {
-		Instances []struct {
-			ID      string `xml:"instanceId"`
-			Address string `xml:"ipAddress"`
-		} `xml:"reservationSet>item>instancesSet>item"`
-	}
-	w.must(xml.Unmarshal(described, &out))
-	for _, i := range out.Instances {
-		w.addresses.Store(i.ID, i.Address)
+	var out gen.DescribeInstancesResult
+	w.must(client.Decode(gen.Service, "DescribeInstances", nil, described, &out))
+	for _, i := range harness.Instances(&out) {
+		w.addresses.Store(i.ID, i.Public)
 	}
 }
 

@@ -16,7 +16,9 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/test/guestimg"
+	"github.com/micacloud/mica/internal/test/harness"
 	"github.com/micacloud/mica/internal/test/lifetime"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -50,7 +52,9 @@ func newLabWorld(t *testing.T, change func(*lab.Spec)) *labWorld {
 	for uefi, flags := range map[bool][]string{false: nil, true: {"--boot-mode", "uefi", "--tpm", "v2.0"}} {
 		w.images[uefi] = w.mica(append([]string{"image", "import", guestimg.Tiny(t), "--name", fmt.Sprint("uefi-", uefi), "--root-size", "1"}, flags...)...)
 	}
-	must(t, w.EC2(t.Context(), "AuthorizeSecurityGroupIngress", nil, "GroupName", "default", "IpProtocol", "-1", "CidrIp", "0.0.0.0/0"))
+	_, err := harness.Call(t.Context(), &client.Client{Send: w.Send}, "AuthorizeSecurityGroupIngress",
+		"GroupName", "default", "IpProtocol", "-1", "CidrIp", "0.0.0.0/0")
+	must(t, err)
 	return w
 }
 

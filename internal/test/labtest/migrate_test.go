@@ -39,27 +39,6 @@ func (c *cluster) tryMigrate(id, to string) (string, error) {
 	return c.Mica(ctx, c.leader(""), "instance", "migrate", id, "--to", to)
 }
 
-// processes are all processes of a guest, by node.
-func (c *cluster) processes(t testing.TB, id string) map[string][]int {
-	t.Helper()
-	out := map[string][]int{}
-	for _, n := range c.Spec.Nodes() {
-		if !n.Host {
-			continue
-		}
-		all, err := c.Processes(n.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, p := range all {
-			if p.Guest == id {
-				out[n.Name] = append(out[n.Name], p.Pid)
-			}
-		}
-	}
-	return out
-}
-
 // stream is a TCP connection to a guest's echo that is never silent for long.
 type stream struct {
 	c    net.Conn
@@ -243,7 +222,7 @@ func (c *cluster) onlyOn(t testing.TB, id string) (node string) {
 func (c *cluster) onlyVolume(t *testing.T, id string) {
 	t.Helper()
 	testkit.Wait(t, deadline, "one host to have the volume", func() bool {
-		files, _ := filepath.Glob(filepath.Join(c.Dir, "h*", "data", "volumes", between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<volumeId>", "</volumeId>")+".qcow2"))
+		files, _ := filepath.Glob(filepath.Join(c.Dir, "h*", "data", "volumes", member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "volumeId")+".qcow2"))
 		return len(files) == 1 && strings.Contains(files[0], "/"+c.onlyOn(t, id)+"/")
 	})
 }

@@ -18,7 +18,7 @@ import (
 func TestGuestsReachEachOtherOverHosts(t *testing.T) {
 	c := shared(t)
 	shut := c.ask(t, "CreateSecurityGroup", "GroupName", "shut", "GroupDescription", "nobody comes in")
-	closed := between(shut, "<groupId>", "</groupId>")
+	closed := member(shut, "groupId")
 	var script strings.Builder
 	script.WriteString("#!/bin/sh\n")
 	hosts := map[string]bool{}
@@ -86,7 +86,7 @@ func (c *cluster) livePaths(t *testing.T, hidden string) {
 	if out, err = live(to.ID); err != nil || !strings.Contains(out, "\nOn ") || !strings.Contains(out, "\n  out on mica") || !strings.Contains(out, "Model and kernel agree") {
 		t.Errorf("to a guest on %s: %v\n%s", to.Host, err, out)
 	}
-	vpc := between(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "<vpcId>", "</vpcId>")
+	vpc := member(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "vpcId")
 	// The agent there takes the rule away soon, and maybe before the probe.
 	var found error
 	testkit.Wait(t, deadline, "the kernel of the other host to disagree", func() bool {
@@ -112,7 +112,7 @@ func (c *cluster) launch(t *testing.T, group, userData string) string {
 	if userData != "" {
 		args = append(args, "UserData", base64.StdEncoding.EncodeToString([]byte(userData)))
 	}
-	id := between(c.ask(t, "RunInstances", args...), "<instanceId>", "</instanceId>")
+	id := member(c.ask(t, "RunInstances", args...), "instanceId")
 	testkit.Wait(t, deadline, id+" to run", func() bool {
 		return strings.Contains(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<name>running</name>")
 	})
@@ -121,7 +121,7 @@ func (c *cluster) launch(t *testing.T, group, userData string) string {
 
 func (c *cluster) privateIP(t *testing.T, id string) string {
 	t.Helper()
-	return between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<privateIpAddress>", "</privateIpAddress>")
+	return member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "privateIpAddress")
 }
 
 // console is what a guest has said so far.
@@ -133,7 +133,7 @@ func (c *cluster) console(t *testing.T, id string) string {
 	if err != nil {
 		return ""
 	}
-	b, _ := base64.StdEncoding.DecodeString(strings.TrimSpace(between(out, "<output>", "</output>")))
+	b, _ := base64.StdEncoding.DecodeString(strings.TrimSpace(member(out, "output")))
 	return string(b)
 }
 

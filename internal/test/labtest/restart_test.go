@@ -29,7 +29,7 @@ func TestRestartWithManyGuests(t *testing.T) {
 		n = 6
 	}
 	c := shared(t)
-	shut := between(c.ask(t, "CreateSecurityGroup", "GroupName", "shut-"+t.Name(), "GroupDescription", "nobody comes in"), "<groupId>", "</groupId>")
+	shut := member(c.ask(t, "CreateSecurityGroup", "GroupName", "shut-"+t.Name(), "GroupDescription", "nobody comes in"), "groupId")
 	open := c.many(t, 4, c.group, probe) // those that ask all the time are few: they keep a processor busy
 	closed := c.many(t, 2, shut, "")
 	all := slices.Concat(open, closed, c.many(t, n-6, c.group, ""))
@@ -120,7 +120,7 @@ func (c *cluster) many(t *testing.T, n int, group, userData string) (out []guest
 				g.Host, g.Pid = c.find(t, id)
 				return g.Pid != 0 && strings.Contains(c.consoleOf(g), "MICA-TINY: ready")
 			})
-			g.Address = between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<ipAddress>", "</ipAddress>")
+			g.Address = member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "ipAddress")
 			out = append(out, g)
 		}
 	}

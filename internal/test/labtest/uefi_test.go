@@ -35,7 +35,7 @@ func (c *cluster) movesByUEFI(t *testing.T) {
 	if again := c.settled(t, id); again.Pid == g.Pid {
 		t.Errorf("it was not booted again: %+v", again)
 	}
-	volume := between(c.ask(t, "DescribeInstances", "InstanceId.1", id), "<volumeId>", "</volumeId>")
+	volume := member(c.ask(t, "DescribeInstances", "InstanceId.1", id), "volumeId")
 	for _, kept := range []string{".vars", ".tpm"} {
 		own, _ := filepath.Glob(filepath.Join(c.Dir, "*", "data", "volumes", volume+kept))
 		common, _ := filepath.Glob(filepath.Join(c.Dir, "shared", "volumes", volume+kept))

@@ -39,9 +39,9 @@ type volume struct {
 // volume makes one and gives it to a guest.
 func (c *cluster) volume(t *testing.T, to guest) *volume {
 	t.Helper()
-	zone := between(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "<availabilityZone>", "</availabilityZone>")
+	zone := member(c.ask(t, "DescribeInstances", "InstanceId.1", to.ID), "availabilityZone")
 	out := c.ask(t, "CreateVolume", "AvailabilityZone", zone, "Size", "1", "ClientToken", t.Name()+to.ID)
-	v := &volume{c: c, id: between(out, "<volumeId>", "</volumeId>")}
+	v := &volume{c: c, id: member(out, "volumeId")}
 	v.attach(t, to)
 	v.write(t, to)
 	return v
@@ -50,10 +50,10 @@ func (c *cluster) volume(t *testing.T, to guest) *volume {
 func (v *volume) state(t *testing.T) string {
 	t.Helper()
 	out := v.c.ask(t, "DescribeVolumes", "VolumeId.1", v.id)
-	if set := between(out, "<attachmentSet>", "</attachmentSet>"); set != "" {
-		return between(set, "<status>", "</status>")
+	if set := member(out, "attachmentSet"); set != "" {
+		return member(set, "status")
 	}
-	return between(out, "<status>", "</status>")
+	return member(out, "status")
 }
 
 func (v *volume) attach(t *testing.T, to guest) {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // retriesAMinute is more often than any loop that backs off repeats a warning, even for several volumes.
@@ -28,7 +30,7 @@ func (o *Owner) check() {
 	}
 }
 
-func (o *Owner) checkInstance(i *instance, have listedInstance) {
+func (o *Owner) checkInstance(i *instance, have harness.Instance) {
 	switch {
 	case have.State != running && have.State != stopped:
 		o.fail(NamesFirst, "%s is %q: %s", i.name, have.State, have.Reason)
@@ -50,7 +52,7 @@ func (o *Owner) checkInstance(i *instance, have listedInstance) {
 }
 
 // learnVolumes notes which volumes hold an instance's disks now.
-func (o *Owner) learnVolumes(i *instance, have listedInstance) {
+func (o *Owner) learnVolumes(i *instance, have harness.Instance) {
 	var devices []string
 	for _, d := range have.Disks {
 		if devices = append(devices, d.Device); i.disks[d.Device] != nil {

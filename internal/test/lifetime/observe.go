@@ -1,48 +1,36 @@
 package lifetime
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // listed is what Mica's API says about the cloud.
 type listed struct {
-	instances map[string]listedInstance
+	instances map[string]harness.Instance
 	volumes   map[string]listedVolume
 	snapshots []listedSnapshot
 	images    map[string]listedImage
 }
 
-type listedInstance struct {
-	ID     string `xml:"instanceId"`
-	State  string `xml:"instanceState>name"`
-	Reason string `xml:"stateReason>message"`
-	Disks  []struct {
-		Device string `xml:"deviceName"`
-		Volume string `xml:"ebs>volumeId"`
-	} `xml:"blockDeviceMapping>item"`
-}
-
 type listedVolume struct {
-	ID         string `xml:"volumeId"`
-	State      string `xml:"status"`
-	Encrypted  bool   `xml:"encrypted"`
-	Attachment string `xml:"attachmentSet>item>status"`
+	ID, State, Attachment string
+	Encrypted             bool
 }
 
-type listedSnapshot struct {
-	ID     string `xml:"snapshotId"`
-	State  string `xml:"status"`
-	Volume string `xml:"volumeId"`
-}
+type listedSnapshot struct{ ID, State, Volume string }
 
 type listedImage struct {
-	ID        string   `xml:"imageId"`
-	State     string   `xml:"imageState"`
-	Snapshots []string `xml:"blockDeviceMapping>item>ebs>snapshotId"`
+	ID, State string
+	Snapshots map[string]string // by device
 }
 
 // answers remembers what the API has said at one version of the world. Decoding it again takes a third of a simulation's time.
@@ -68,28 +56,37 @@ func remembered[T any](o *Owner, question string, ask func() (T, error)) (T, err
 
 func (o *Owner) list() (listed, error) { return remembered(o, "list", o.describeAll) }
 
-func (o *Owner) describeAll() (l listed, err error) {
-	var out struct {
-		Instances []listedInstance `xml:"reservationSet>item>instancesSet>item"`
-		Volumes   []listedVolume   `xml:"volumeSet>item"`
-		Snapshots []listedSnapshot `xml:"snapshotSet>item"`
-		Images    []listedImage    `xml:"imagesSet>item"`
-	}
-	for _, action := range []string{"DescribeInstances", "DescribeVolumes", "DescribeSnapshots", "DescribeImages"} {
-		if err := o.w.EC2(o.ctx, action, &out); err != nil {
-			return l, err
-		}
+func (o *Owner) describeAll() (l listed, _ error) {
+	instances, err1 := harness.Describe(o.ctx, o.api)
+	volumes, err2 := client.Do(o.ctx, o.api, &gen.DescribeVolumesRequest{})
+	snapshots, err3 := client.Do(o.ctx, o.api, &gen.DescribeSnapshotsRequest{})
+	images, err4 := client.Do(o.ctx, o.api, &gen.DescribeImagesRequest{})
+	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+		return l, err
 	}
 
-	l = listed{map[string]listedInstance{}, map[string]listedVolume{}, out.Snapshots, map[string]listedImage{}}
-	for _, i := range out.Instances {
+	l = listed{map[string]harness.Instance{}, map[string]listedVolume{}, nil, map[string]listedImage{}}
+	for _, i := range instances {
 		l.instances[i.ID] = i
 	}
-	for _, v := range out.Volumes {
-		l.volumes[v.ID] = v
+	for _, v := range volumes.Volumes {
+		volume := listedVolume{ID: *v.VolumeId, State: *v.State, Encrypted: ptr.Val(v.Encrypted)}
+		for _, a := range v.Attachments {
+			volume.Attachment = ptr.Val(a.State)
+		}
+		l.volumes[volume.ID] = volume
 	}
-	for _, i := range out.Images {
-		l.images[i.ID] = i
+	for _, s := range snapshots.Snapshots {
+		l.snapshots = append(l.snapshots, listedSnapshot{*s.SnapshotId, *s.State, ptr.Val(s.VolumeId)})
+	}
+	for _, i := range images.Images {
+		image := listedImage{*i.ImageId, *i.State, map[string]string{}}
+		for _, d := range i.BlockDeviceMappings {
+			if id := ptr.Val(d.Ebs).SnapshotId; id != nil {
+				image.Snapshots[ptr.Val(d.DeviceName)] = *id
+			}
+		}
+		l.images[image.ID] = image
 	}
 	return l, nil
 }

@@ -1,6 +1,7 @@
 package lifetime
 
 import (
+	"context"
 	"fmt"
 	"reflect"
 	"slices"
@@ -9,8 +10,11 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/copies"
 	"github.com/micacloud/mica/controlplane/compute/retire"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // host returns the name of the host that a word names. Otherwise it skips the step.
@@ -81,11 +85,16 @@ func (o *Owner) loadingDisk(i *instance) *disk {
 
 // isLoading reports whether a disk's volume still needs its snapshot.
 func (o *Owner) isLoading(d *disk) bool {
-	var out struct {
-		Progress []int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
-	}
-	o.must(o.w.EC2(o.ctx, "DescribeVolumeStatus", &out, "VolumeId.1", d.volume))
-	return len(out.Progress) > 0 && out.Progress[0] < 100
+	loading, err := o.volumeIsLoading(o.ctx, d.volume)
+	o.must(err)
+	return loading
+}
+
+func (o *Owner) volumeIsLoading(ctx context.Context, id string) (bool, error) {
+	out, err := client.Do(ctx, o.api, &gen.DescribeVolumeStatusRequest{VolumeIds: []string{id}})
+	return slices.ContainsFunc(out.VolumeStatuses, func(s *gen.VolumeStatusItem) bool {
+		return ptr.Or(ptr.Val(s.InitializationStatusDetails).Progress, 100) < 100
+	}), err
 }
 
 // moving says why an instance has not arrived, or returns "".
@@ -216,11 +225,12 @@ func (o *Owner) reinstall(args []string) func() {
 				o.fail(KeepsData, "%s runs without its disks: %s", i.name, o.compare(i))
 			}
 			o.await(func() string {
-				var out struct {
-					Status string `xml:"instanceStatusSet>item>instanceStatus>status"`
-				}
-				if o.must(o.w.EC2(o.ctx, "DescribeInstanceStatus", &out, "InstanceId.1", i.id)); out.Status != "" && out.Status != "impaired" {
-					return i.name + " has no guest, but its status is " + out.Status
+				out, err := client.Do(o.ctx, o.api, &gen.DescribeInstanceStatusRequest{InstanceIds: []string{i.id}})
+				o.must(err)
+				for _, s := range out.InstanceStatuses {
+					if status := ptr.Val(ptr.Val(s.InstanceStatus).Status); status != "" && status != "impaired" {
+						return i.name + " has no guest, but its status is " + status
+					}
 				}
 				if have := o.look().instances[i.id]; have.State != stopped || !strings.Contains(have.Reason, "mica host restore") {
 					return i.name + " is " + have.State + ": " + have.Reason

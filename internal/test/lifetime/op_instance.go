@@ -6,6 +6,10 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // instanceIn returns an instance that is in one of some states, or in any state. Otherwise it skips the step.
@@ -39,13 +43,10 @@ func (o *Owner) launch(args []string) func() {
 
 // run launches an instance.
 func (o *Owner) run(i *instance, image string, params ...string) {
-	var out struct {
-		ID string `xml:"instancesSet>item>instanceId"`
-	}
-	params = append(params, "ImageId", image, "InstanceType", "t3.nano", "MinCount", "1", "MaxCount", "1",
-		"TagSpecification.1.ResourceType", "instance", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", i.name)
-	if o.worked(o.w.EC2(o.ctx, "RunInstances", &out, params...)) {
-		o.adopt(i, out.ID)
+	launched, err := harness.Launch(o.ctx, o.api, image, append(params, "TagSpecification.1.ResourceType", "instance",
+		"TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", i.name)...)
+	if o.worked(err) {
+		o.adopt(i, launched.Instances[0])
 	}
 }
 
@@ -147,21 +148,19 @@ func (o *Owner) resize(args []string) func() {
 	}
 	skipUnless(d != nil && !o.hibernated(i))
 	return func() {
-		var out struct {
-			GiB int `xml:"volumeSet>item>size"`
-		}
-		o.must(o.w.EC2(o.ctx, "DescribeVolumes", &out, "VolumeId.1", d.volume))
+		out, err := client.Do(o.ctx, o.api, &gen.DescribeVolumesRequest{VolumeIds: []string{d.volume}})
+		o.must(err)
+		size := int(*out.Volumes[0].Size) + 1
 		o.noteUnread(d)
-		if !o.worked(o.ec2("ModifyVolume", "VolumeId", d.volume, "Size", strconv.Itoa(out.GiB+1))) {
+		if !o.worked(o.ec2("ModifyVolume", "VolumeId", d.volume, "Size", strconv.Itoa(size))) {
 			return
 		}
-		d.sizeGiB = out.GiB + 1
+
+		d.sizeGiB = size
 		o.await(func() string {
-			var change struct {
-				State string `xml:"volumeModificationSet>item>modificationState"`
-			}
-			if err := o.w.EC2(o.ctx, "DescribeVolumesModifications", &change, "VolumeId.1", d.volume); err != nil || change.State != "completed" {
-				return fmt.Sprintf("the modification of %s is %s (%v)", d.volume, change.State, err)
+			out, err := harness.Call(o.ctx, o.api, "DescribeVolumesModifications", "VolumeId.1", d.volume)
+			if state := harness.Member(out, "modificationState"); state != "completed" {
+				return fmt.Sprintf("the modification of %s is %s (%v)", d.volume, state, err)
 			}
 			return ""
 		})
@@ -171,12 +170,9 @@ func (o *Owner) resize(args []string) func() {
 func (o *Owner) createVolume(args []string) func() {
 	skipUnless(o.detached[args[0]] == nil)
 	return func() {
-		var out struct {
-			ID string `xml:"volumeId"`
-		}
-		o.must(o.w.EC2(o.ctx, "CreateVolume", &out, "AvailabilityZone", o.hostList()[0].Zone, "Size", "1", "Encrypted", strconv.FormatBool(len(args) > 1)))
-		o.detached[args[0]] = newDisk(data{}, 1)
-		o.detached[args[0]].volume = out.ID
+		d := newDisk(data{}, 1)
+		d.volume = o.newVolume("Size", "1", "Encrypted", strconv.FormatBool(len(args) > 1))
+		o.detached[args[0]] = d
 	}
 }
 

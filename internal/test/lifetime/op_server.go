@@ -11,6 +11,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/backup"
 	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 func (o *Owner) backupStatus() (status backup.Status) {
@@ -213,7 +214,7 @@ func (o *Owner) learnRestored(saved time.Time) {
 }
 
 // learnBlankDisks accepts that a volume which was never on a host is attached as it was in the saved state.
-func (o *Owner) learnBlankDisks(i *instance, have listedInstance) {
+func (o *Owner) learnBlankDisks(i *instance, have harness.Instance) {
 	listed := map[string]string{}
 	for _, d := range have.Disks {
 		if listed[d.Device] = d.Volume; i.disks[d.Device] == nil {

@@ -6,6 +6,10 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 func (o *Owner) snapshotNamed(name string) *snapshot {
@@ -27,11 +31,9 @@ func (o *Owner) image(args []string) func() {
 	i := o.instanceIn(args[0])
 	skipUnless(o.snapshots[args[1]] == nil)
 	return func() {
-		var out struct {
-			ID string `xml:"imageId"`
-		}
-		if o.worked(o.w.EC2(o.ctx, "CreateImage", &out, "InstanceId", i.id, "Name", "image-"+args[1], "NoReboot", "true")) {
-			o.awaitImage(args[1], &snapshot{moment: i.moment(out.ID), of: i, isImage: true})
+		in := &gen.CreateImageRequest{InstanceId: &i.id, Name: new("image-" + args[1]), NoReboot: new(true)}
+		if out, err := client.Do(o.ctx, o.api, in); o.worked(err) {
+			o.awaitImage(args[1], &snapshot{moment: i.moment(*out.ImageId), of: i, isImage: true})
 		}
 	}
 }
@@ -213,24 +215,21 @@ func (o *Owner) replaceRoot(args []string) func() {
 	s, i := o.snapshotOfLiving(args[0])
 	skipUnless(i.state == running)
 	return func() {
-		var task struct {
-			ID string `xml:"replaceRootVolumeTask>replaceRootVolumeTaskId"`
-		}
-		if !o.worked(o.w.EC2(o.ctx, "CreateReplaceRootVolumeTask", &task, "InstanceId", i.id, "ImageId", s.id, "DeleteReplacedRootVolume", "true")) {
+		created, err := harness.Call(o.ctx, o.api, "CreateReplaceRootVolumeTask",
+			"InstanceId", i.id, "ImageId", s.id, "DeleteReplacedRootVolume", "true")
+		if !o.worked(err) {
 			return
 		}
 
-		var out struct {
-			State string `xml:"replaceRootVolumeTaskSet>item>taskState"`
-		}
+		task, state := harness.Member(created, "replaceRootVolumeTaskId"), ""
 		o.await(func() string {
-			err := o.w.EC2(o.ctx, "DescribeReplaceRootVolumeTasks", &out, "ReplaceRootVolumeTaskId.1", task.ID)
-			if err != nil || out.State != "succeeded" && out.State != "failed" {
-				return "the replacement of the root volume is " + out.State
+			out, err := harness.Call(o.ctx, o.api, "DescribeReplaceRootVolumeTasks", "ReplaceRootVolumeTaskId.1", task)
+			if state = harness.Member(out, "taskState"); state != "succeeded" && state != "failed" {
+				return fmt.Sprintf("the replacement of the root volume is %s (%v)", state, err)
 			}
 			return ""
 		})
-		if i.memory = ""; out.State == "failed" {
+		if i.memory = ""; state == "failed" {
 			o.worked(fmt.Errorf("the replacement of the root volume of %s failed", i.name))
 			return
 		}
@@ -242,18 +241,12 @@ func (o *Owner) replaceRoot(args []string) func() {
 
 // rootIsLoading reports whether an instance's root volume still needs its snapshot. It is false if the server does not answer.
 func (o *Owner) rootIsLoading(ctx context.Context, i *instance) bool {
-	var root struct {
-		ID string `xml:"volumeSet>item>volumeId"`
-	}
-	err := o.w.EC2(ctx, "DescribeVolumes", &root,
-		"Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", i.id, "Filter.2.Name", "attachment.device", "Filter.2.Value.1", rootDevice)
-	if err != nil || root.ID == "" {
+	root, err := client.Do(ctx, o.api, &gen.DescribeVolumesRequest{Filters: []*gen.Filter{
+		client.Filter("attachment.instance-id", i.id), client.Filter("attachment.device", rootDevice),
+	}})
+	if err != nil || len(root.Volumes) == 0 {
 		return false
 	}
-
-	var status struct {
-		Progress *int `xml:"volumeStatusSet>item>initializationStatusDetails>progress"`
-	}
-	err = o.w.EC2(ctx, "DescribeVolumeStatus", &status, "VolumeId.1", root.ID)
-	return err == nil && status.Progress != nil && *status.Progress < 100
+	loading, _ := o.volumeIsLoading(ctx, *root.Volumes[0].VolumeId)
+	return loading
 }

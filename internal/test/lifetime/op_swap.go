@@ -18,21 +18,7 @@ func (o *Owner) swapVolume(args []string) func() {
 	skipUnless(d != nil && saved.of == d && d.standsFor == nil) // a disk that a rollback created again has no ancestors
 
 	return func() {
-		var image struct {
-			Disks []struct {
-				Device   string `xml:"deviceName"`
-				Snapshot string `xml:"ebs>snapshotId"`
-			} `xml:"imagesSet>item>blockDeviceMapping>item"`
-		}
-		var made struct {
-			ID string `xml:"volumeId"`
-		}
-		o.must(o.w.EC2(o.ctx, "DescribeImages", &image, "ImageId.1", s.id))
-		for _, from := range image.Disks {
-			if from.Device == device {
-				o.must(o.w.EC2(o.ctx, "CreateVolume", &made, "AvailabilityZone", o.hostList()[0].Zone, "SnapshotId", from.Snapshot))
-			}
-		}
+		restored := o.newVolume("SnapshotId", o.look().images[s.id].Snapshots[device])
 
 		if slices.Contains(args[1:], "backed-up") {
 			o.backUp(nil)()
@@ -42,11 +28,11 @@ func (o *Owner) swapVolume(args []string) func() {
 		if early {
 			o.deleteVolume(d.volume)
 		}
-		o.putIn(i, made.ID, device)
+		o.putIn(i, restored, device)
 		if !early {
 			o.deleteVolume(d.volume)
 		}
-		d.volume, d.sizeGiB, o.swapped = made.ID, saved.sizeGiB, time.Now()
+		d.volume, d.sizeGiB, o.swapped = restored, saved.sizeGiB, time.Now()
 		d.set(saved.data)
 	}
 }

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
+	"github.com/micacloud/mica/internal/test/harness"
 )
 
 // Rule is one of the promises that hold after each step.
@@ -38,6 +40,7 @@ func (v *Violation) Error() string {
 // Owner plays steps in a world, and checks the rules.
 type Owner struct {
 	w     World
+	api   *client.Client
 	ctx   context.Context
 	hosts []string
 	logf  func(format string, args ...any)
@@ -60,6 +63,7 @@ type Owner struct {
 // NewOwner returns the owner of an empty cloud with some hosts.
 func NewOwner(ctx context.Context, w World, hosts int, logf func(format string, args ...any)) *Owner {
 	o := &Owner{w: w, ctx: ctx, logf: logf, Patience: 40 * time.Minute, heal: func() {}}
+	o.api = &client.Client{Send: w.Send, Tries: 1} // the world decides which requests are repeated
 	o.expected = expected{instances: map[string]*instance{}, detached: map[string]*disk{}, snapshots: map[string]*snapshot{}}
 	for n := range hosts {
 		o.hosts = append(o.hosts, fmt.Sprint("h", n+1))
@@ -210,12 +214,20 @@ func (o *Owner) machine(word string) string {
 }
 
 func (o *Owner) ec2(action string, params ...string) error {
-	return o.w.EC2(o.ctx, action, nil, params...)
+	_, err := harness.Call(o.ctx, o.api, action, params...)
+	return err
+}
+
+// newVolume creates a volume in the hosts' zone. Like ec2, it sends no client token, which the server would store.
+func (o *Owner) newVolume(params ...string) string {
+	out, err := harness.Call(o.ctx, o.api, "CreateVolume", append(params, "AvailabilityZone", o.hostList()[0].Zone)...)
+	o.must(err)
+	return harness.Member(out, "volumeId")
 }
 
 // client is what `mica snapshot`, `mica rollback` and `mica clone` use.
 func (o *Owner) client() instancesnapshot.Client {
-	return instancesnapshot.Client{EC2: o.w.EC2, Jobs: o.w.Jobs}
+	return instancesnapshot.Client{API: o.api}
 }
 
 // await calls done until it reports that nothing is left to wait for.

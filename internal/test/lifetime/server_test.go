@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
-	"net/url"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -37,7 +35,6 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	snapshots "github.com/micacloud/mica/hostagent/storage/snapshot"
-	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/crypto/backupkey"
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
@@ -252,46 +249,19 @@ func (s *server) serve(ctx context.Context, repeatable bool, handler func(*proce
 	}
 }
 
-// EC2 implements API.
-func (c *cloud) EC2(ctx context.Context, name string, out any, params ...string) error {
-	form := url.Values{"Action": {name}, "Version": {"2016-11-15"}}
-	for n := 0; n < len(params); n += 2 {
-		if params[n+1] != "" {
-			form.Set(params[n], params[n+1])
-		}
-	}
-	answer, err := c.server.serve(ctx, strings.HasPrefix(name, "Describe"), func(p *process) http.Handler { return p.api }, func() *http.Request {
-		r := httptest.NewRequest(http.MethodPost, "http://ec2/", strings.NewReader(form.Encode()))
-		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-		return r
+// Send implements API.
+func (c *cloud) Send(r *http.Request, service string, body []byte) (*http.Response, error) {
+	repeatable := bytes.Contains(body, []byte("Action=Describe"))
+	api := func(p *process) http.Handler { return p.api }
+	answer, err := c.server.serve(r.Context(), repeatable, api, func() *http.Request {
+		received := httptest.NewRequest(r.Method, "http://"+service+r.URL.String(), bytes.NewReader(body))
+		received.Header = r.Header.Clone()
+		return received
 	})
-	switch {
-	case err != nil:
-		return err
-	case answer.Code != http.StatusOK:
-		return fmt.Errorf("%s: %w", name, apierr.FromResponse(answer.Code, answer.Body.Bytes()))
-	case out == nil:
-		return nil
+	if err != nil {
+		return nil, err
 	}
-	return xml.Unmarshal(answer.Body.Bytes(), out)
-}
-
-// Jobs implements API.
-func (c *cloud) Jobs(ctx context.Context, name string, in map[string]any, out any) error {
-	body, err := json.Marshal(in)
-	c.must(err)
-	answer, err := c.server.serve(ctx, false, func(p *process) http.Handler { return p.api }, func() *http.Request {
-		r := httptest.NewRequest(http.MethodPost, "http://jobs/", bytes.NewReader(body))
-		r.Header = http.Header{"Content-Type": {"application/x-amz-json-1.1"}, "X-Amz-Target": {"MicaJobs." + name}}
-		return r
-	})
-	switch {
-	case err != nil:
-		return err
-	case answer.Code != http.StatusOK:
-		return fmt.Errorf("%s: %w", name, apierr.FromResponse(answer.Code, answer.Body.Bytes()))
-	}
-	return json.Unmarshal(answer.Body.Bytes(), out)
+	return answer.Result(), nil
 }
 
 // Admin implements API.

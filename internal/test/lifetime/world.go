@@ -4,6 +4,7 @@ package lifetime
 
 import (
 	"context"
+	"net/http"
 	"time"
 )
 
@@ -14,12 +15,10 @@ type World interface {
 	Machines
 }
 
-// API is how the owner reaches the cloud. Refusals wrap an *apierr.Error.
+// API is how the owner reaches the cloud.
 type API interface {
-	// EC2 calls an action and decodes its XML response. Parameters are names and values in turn.
-	EC2(ctx context.Context, action string, out any, params ...string) error
-	// Jobs calls an action of the service "jobs". In and out are JSON.
-	Jobs(ctx context.Context, action string, in map[string]any, out any) error
+	// Send is the client.Transport for EC2 and the service "jobs".
+	Send(r *http.Request, service string, body []byte) (*http.Response, error)
 	// Admin calls a route of the operator's API, such as "GET /v1/hosts". In and out are JSON, and may be nil.
 	Admin(ctx context.Context, route string, in, out any) error
 	// S3 sends a request for a bucket or an object.

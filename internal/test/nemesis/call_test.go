@@ -2,13 +2,17 @@ package nemesis
 
 import (
 	"context"
-	"encoding/xml"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	apiclient "github.com/micacloud/mica/internal/client"
 )
 
 // client is a user's program, somewhere on the network.
@@ -57,75 +61,51 @@ func (k *client) call(ctx context.Context, server, action string, params ...stri
 	if r.StatusCode == http.StatusOK {
 		return answer{body: body}
 	}
-	var e struct {
-		Code    string `xml:"Errors>Error>Code"`
-		Message string `xml:"Errors>Error>Message"`
-	}
-	if err := xml.Unmarshal(body, &e); err != nil || e.Code == "" {
+	e := apierr.FromResponse(r.StatusCode, body)
+	if e == nil {
 		k.c.fail("%s of %s answered %d %s", action, server, r.StatusCode, body)
+		return answer{unknown: true}
 	}
 	return answer{code: e.Code, message: e.Message, unknown: e.Code == "InternalError" || e.Code == "ServiceUnavailable"}
 }
 
-// shown is an instance as the API shows it.
-type shown struct {
-	ID    string `xml:"instanceId"`
-	State string `xml:"instanceState>name"`
-}
-
-// change is an instance as Start, Stop and TerminateInstances show it.
-type change struct {
-	ID       string `xml:"instanceId"`
-	Current  string `xml:"currentState>name"`
-	Previous string `xml:"previousState>name"`
-}
-
+// parse decodes a successful answer into a generated response. Other answers leave the response empty.
 func (k *client) parse(a answer, into any) {
-	if err := xml.Unmarshal(a.body, into); err != nil {
-		k.c.fail("an answer that is no XML: %v: %s", err, a.body)
+	if !a.ok() {
+		return
+	}
+	if err := apiclient.Decode(gen.Service, "", nil, a.body, into); err != nil {
+		k.c.fail("%v: %s", err, a.body)
 	}
 }
 
 // run asks for n instances under a token.
-func (k *client) run(ctx context.Context, server, token string, n int, kind string) (a answer, reservation string, all []shown) {
+func (k *client) run(ctx context.Context, server, token string, n int, kind string) (answer, string, []*gen.Instance) {
 	count := fmt.Sprint(n)
-	a = k.call(ctx, server, "RunInstances", "ImageId", k.c.image, "InstanceType", kind, "MinCount", count, "MaxCount", count, "ClientToken", token)
-	if a.ok() {
-		var out struct {
-			Reservation string  `xml:"reservationId"`
-			Instances   []shown `xml:"instancesSet>item"`
-		}
-		k.parse(a, &out)
-		return a, out.Reservation, out.Instances
-	}
-	return a, "", nil
+	a := k.call(ctx, server, "RunInstances", "ImageId", k.c.image, "InstanceType", kind,
+		"MinCount", count, "MaxCount", count, "ClientToken", token)
+	var out gen.Reservation
+	k.parse(a, &out)
+	return a, ptr.Val(out.ReservationId), out.Instances
 }
 
 // describe asks for instances; with no ids, for all.
-func (k *client) describe(ctx context.Context, server string, ids ...string) (a answer, all []shown) {
+func (k *client) describe(ctx context.Context, server string, ids ...string) (a answer, all []*gen.Instance) {
 	a = k.call(ctx, server, "DescribeInstances", list("InstanceId", ids)...)
-	if a.ok() {
-		var out struct {
-			Instances []shown `xml:"reservationSet>item>instancesSet>item"`
-		}
-		k.parse(a, &out)
-		return a, out.Instances
+	var out gen.DescribeInstancesResult
+	k.parse(a, &out)
+	for _, r := range out.Reservations {
+		all = append(all, r.Instances...)
 	}
-	return a, nil
+	return a, all
 }
 
-// change asks for another state of instances: action is StartInstances, StopInstances or
-// TerminateInstances.
-func (k *client) change(ctx context.Context, server, action string, ids ...string) (a answer, all []change) {
-	a = k.call(ctx, server, action, list("InstanceId", ids)...)
-	if a.ok() {
-		var out struct {
-			Instances []change `xml:"instancesSet>item"`
-		}
-		k.parse(a, &out)
-		return a, out.Instances
-	}
-	return a, nil
+// change calls StartInstances, StopInstances or TerminateInstances, whose responses have the same elements.
+func (k *client) change(ctx context.Context, server, action string, ids ...string) (answer, []*gen.InstanceStateChange) {
+	a := k.call(ctx, server, action, list("InstanceId", ids)...)
+	var out gen.StopInstancesResult
+	k.parse(a, &out)
+	return a, out.StoppingInstances
 }
 
 // list names the items of a list as parameters.

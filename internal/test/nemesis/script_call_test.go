@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/hostagent/hypervisor"
@@ -62,18 +63,18 @@ func (s *script) launch(a words) error {
 }
 
 // told notes the answer to a launch.
-func (s *script) told(token string, in opIn, began time.Time, reservation string, all []shown) {
+func (s *script) told(token string, in opIn, began time.Time, reservation string, all []*gen.Instance) {
 	out := opOut{reservation: reservation, ids: ids(all)}
 	for _, i := range all {
-		out.states = append(out.states, i.State)
+		out.states = append(out.states, *i.State.Name)
 	}
 	s.w.h.add(0, began, in, out)
 	s.w.learn(token, reservation, out.ids)
 }
 
-func ids(all []shown) (out []string) {
+func ids(all []*gen.Instance) (out []string) {
 	for _, i := range all {
-		out = append(out, i.ID)
+		out = append(out, *i.InstanceId)
 	}
 	return out
 }
@@ -160,7 +161,7 @@ func changing(action string) command {
 				case out.unknown:
 					s.w.h.add(0, began, in, opOut{unknown: true})
 				case out.ok():
-					s.w.h.add(0, began, in, opOut{before: all[n].Previous, after: all[n].Current})
+					s.w.h.add(0, began, in, opOut{before: *all[n].PreviousState.Name, after: *all[n].CurrentState.Name})
 				}
 			}
 			return out

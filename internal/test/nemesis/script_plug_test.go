@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
@@ -41,11 +42,11 @@ func (s *script) plug(a words) error {
 		if err != nil {
 			return err
 		}
-		var eni struct {
-			ID string `xml:"networkInterface>networkInterfaceId"`
-		}
-		s.k.parse(made, &eni)
-		if _, err := s.insist("InvalidNetworkInterface.InUse", "AttachNetworkInterface", "NetworkInterfaceId", eni.ID, "InstanceId", id, "DeviceIndex", "1"); err != nil {
+		var out gen.CreateNetworkInterfaceResult
+		s.k.parse(made, &out)
+		eni := *out.NetworkInterface.NetworkInterfaceId
+		attach := []string{"NetworkInterfaceId", eni, "InstanceId", id, "DeviceIndex", "1"}
+		if _, err := s.insist("InvalidNetworkInterface.InUse", "AttachNetworkInterface", attach...); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 )
 
 // workload is users who launch, stop, start, terminate and look, each from a place of
@@ -105,7 +107,7 @@ func (u *user) launch(token string) {
 	for tries := 1 + u.rng.IntN(6); tries > 0; tries-- {
 		began := time.Now()
 		var reservation string
-		var all []shown
+		var all []*gen.Instance
 		a := u.somewhere(func(ctx context.Context, server string) (a answer) {
 			a, reservation, all = u.run(ctx, server, token, in.n, kind(token))
 			return a
@@ -114,7 +116,7 @@ func (u *user) launch(token string) {
 		case a.ok():
 			out := opOut{reservation: reservation}
 			for _, i := range all {
-				out.ids, out.states = append(out.ids, i.ID), append(out.states, i.State)
+				out.ids, out.states = append(out.ids, *i.InstanceId), append(out.states, *i.State.Name)
 			}
 			u.w.h.add(u.n, began, in, out)
 			u.w.learn(token, reservation, out.ids)
@@ -132,7 +134,7 @@ func (u *user) launch(token string) {
 func (u *user) look(token string) {
 	m := u.w.of(token)
 	began := time.Now()
-	var all []shown
+	var all []*gen.Instance
 	a := u.somewhere(func(ctx context.Context, server string) (a answer) {
 		a, all = u.describe(ctx, server, m.ids...)
 		return a
@@ -146,10 +148,10 @@ func (u *user) look(token string) {
 }
 
 // inOrder returns the states of instances, in the order of ids.
-func inOrder(ids []string, all []shown) (states []string) {
+func inOrder(ids []string, all []*gen.Instance) (states []string) {
 	for _, id := range ids {
-		if at := slices.IndexFunc(all, func(s shown) bool { return s.ID == id }); at >= 0 {
-			states = append(states, all[at].State)
+		if at := slices.IndexFunc(all, func(i *gen.Instance) bool { return *i.InstanceId == id }); at >= 0 {
+			states = append(states, *all[at].State.Name)
 		}
 	}
 	return states
@@ -160,14 +162,14 @@ func (u *user) move(token, action string) {
 	m := u.w.of(token)
 	in := opIn{token: token, action: action, n: len(m.ids), which: u.rng.IntN(len(m.ids))}
 	began := time.Now()
-	var all []change
+	var all []*gen.InstanceStateChange
 	a := u.somewhere(func(ctx context.Context, server string) (a answer) {
 		a, all = u.change(ctx, server, action, m.ids[in.which])
 		return a
 	})
 	switch {
 	case a.ok():
-		u.w.h.add(u.n, began, in, opOut{before: all[0].Previous, after: all[0].Current})
+		u.w.h.add(u.n, began, in, opOut{before: *all[0].PreviousState.Name, after: *all[0].CurrentState.Name})
 	case a.unknown:
 		u.w.h.add(u.n, began, in, opOut{unknown: true})
 	case a.code == "IncorrectInstanceState":
