@@ -386,7 +386,7 @@ func TestClientTokensEnd(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		loops := &control.Control{DB: f.db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
-		reconcile.Runner{DB: f.db, Log: loops.Log}.Run(ctx, loops.Loops()...)
+		reconcile.Runner{DB: f.db, Log: loops.Log, Interval: 5 * time.Second}.Run(ctx, loops.Loops()...)
 
 		rows := 0
 		for range store.ClientTokens.List(f.db.Stale()) {

@@ -93,7 +93,7 @@ func TestTokensExpire(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 25*time.Hour)
 		defer cancel()
 		var wg sync.WaitGroup
-		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log, Interval: 5 * time.Second}.Run(ctx, c.Loops()...) })
 		time.Sleep(23 * time.Hour)
 		if store.ClientTokens.Get(db.Stale(), "a/r/RunInstances/t") == nil {
 			t.Error("gone before a day was over")

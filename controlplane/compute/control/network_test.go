@@ -39,7 +39,7 @@ func TestNetworksLive(t *testing.T) {
 		c := &Control{DB: db, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
 		ctx, cancel := context.WithCancel(t.Context())
 		var wg sync.WaitGroup
-		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log}.Run(ctx, c.Loops()...) })
+		wg.Go(func() { reconcile.Runner{DB: c.DB, Log: c.Log, Interval: 30 * time.Second}.Run(ctx, c.Loops()...) })
 		defer wg.Wait()
 		defer cancel()
 		want := func(host, state string) {

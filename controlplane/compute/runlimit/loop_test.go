@@ -42,7 +42,7 @@ func (c *cloud) lead() {
 	var ctx context.Context
 	ctx, c.resign = context.WithCancel(c.t.Context())
 	core := &control.Control{DB: c.DB, Log: slog.New(slog.DiscardHandler), Ensure: func(*store.Tx) error { return nil }}
-	go reconcile.Runner{DB: c.DB, Log: core.Log}.Run(ctx, append(core.Loops(), c.Env.Loops()...)...)
+	go reconcile.Runner{DB: c.DB, Log: core.Log, Interval: time.Minute}.Run(ctx, append(core.Loops(), c.Env.Loops()...)...)
 	synctest.Wait()
 }
 

@@ -91,7 +91,7 @@ type Instance struct {
 	AAAARecord bool `since:"11"`
 	Placement  Placement
 	// CPUClass is the instance type's CPU class at the latest start.
-	CPUClass CPUClass `since:"10"`
+	CPUClass CPUClass `since:"10,optional"`
 	// Firmware lists the firmware features that its guests boot with. It never changes. Empty means a BIOS.
 	Firmware []string `since:"2,optional"`
 	// Profile is the instance profile association that gives its guests a role.
@@ -109,7 +109,7 @@ type Instance struct {
 	Spot   Spot   `since:"5"`
 	// Saved describes the hibernated guest that Memory names. It is zero if the guest was hibernated before schema 6.
 	Saved SavedGuest `since:"6,optional"`
-	CPU   CPUOptions `since:"6"`
+	CPU   CPUOptions `since:"6,optional"`
 	// ImageHardware is the hardware set that its image had at launch. See HardwareSet.
 	ImageHardware string `since:"10,optional"`
 	// CDDrives is set when the instance gets its first CD. From then on, all its guests have CD drives.

@@ -21,6 +21,8 @@ type Runner struct {
 	Log     *slog.Logger
 	Now     func() time.Time // this server's wall clock; nil is time.Now
 	Metrics *Metrics         // may be nil
+	// Interval replaces the default of Loop.Interval, for tests that let days pass.
+	Interval time.Duration
 }
 
 // Run runs loops until ctx ends, and then waits for their steps. Call it once for each term as the leader.
@@ -56,7 +58,7 @@ func (r Runner) prepare(l Loop) *loop.Loop[string] {
 
 	out := &loop.Loop[string]{
 		Name: l.Name, Log: r.Log, Observe: r.Metrics.observer(l.Name), Backoff: pauses, Workers: max(l.Workers, 1),
-		Resync: cmp.Or(l.Interval, time.Second), Timeout: cmp.Or(l.Timeout, 10*time.Second),
+		Resync: cmp.Or(l.Interval, r.Interval, time.Second), Timeout: cmp.Or(l.Timeout, 10*time.Second),
 		Keys: func() iter.Seq[string] { return l.Keys(r.DB.Stale()) },
 		Do: func(ctx context.Context, key string) (time.Duration, error) {
 			again, err := l.Do(ctx, r.DB, key, now())

@@ -132,7 +132,7 @@ func TestRulesMustFitTheModel(t *testing.T) {
 		"ignore Colour.Red # a hint":                 "no member Colour.Red",
 		"ignore AssumeRoleRequest.Policy":            "says why",
 		"refuse AssumeRoleRequest.RoleArn":           "requires",
-		"refuse AssumeRoleRequest.Policy,Policy":     "already has a class",
+		"refuse AssumeRoleRequest.Policy,Policy":     "is listed twice",
 		"default AssumeRoleRequest.Policy":           "not a rule",
 		"allow AssumeRoleRequest.Policy":             "not a rule",
 		"without arnType red":                        "no enumeration",
