@@ -13,6 +13,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
+	"encoding/xml"
 	"errors"
 	"io"
 	"net/http"
@@ -140,7 +141,7 @@ const (
 // Error is the failure of a call.
 type Error struct {
 	Action    string
-	RequestID string // of the last try; empty without a response
+	RequestID string // empty unless the API has answered with an error
 	Err       error
 }
 
@@ -163,7 +164,7 @@ func (c *Client) call(
 		var response *http.Response
 		if response, err = c.Send(r.WithContext(ctx), service.Signs, body); err == nil {
 			c.answered.Store(true)
-			requestID, err = response.Header.Get("X-Amzn-Requestid"), read(response, service, action, out)
+			requestID, err = read(response, service, action, out)
 		}
 
 		if !retry(err) || try >= cmp.Or(c.Tries, defaultTries) || try >= firstTries && !c.answered.Load() {
@@ -180,23 +181,26 @@ func (c *Client) call(
 	return nil
 }
 
-// read decodes a response into out, or returns its error.
-func read(response *http.Response, service *protocol.Service, action string, out any) error {
+// read decodes a response into out. Otherwise it returns the response's error, with the ID of the request.
+func read(response *http.Response, service *protocol.Service, action string, out any) (requestID string, _ error) {
 	defer response.Body.Close()
 	text, err := io.ReadAll(io.LimitReader(response.Body, maxResponse))
 	if err != nil {
-		return err
+		return "", err
 	}
 	if response.StatusCode < http.StatusMultipleChoices {
-		return Decode(service, action, response.Header, text, out)
+		return "", Decode(service, action, response.Header, text, out)
 	}
+
 	if e := apierr.FromResponse(response.StatusCode, text); e != nil {
-		return e
+		var ids struct{ RequestID, RequestId string } // EC2's spelling, and that of the other Query services
+		_ = xml.Unmarshal(text, &ids)                 // an error in JSON has neither
+		return cmp.Or(ids.RequestID, ids.RequestId, response.Header.Get("X-Amzn-Requestid")), e
 	}
 
 	// The response comes from a proxy, or from something that is not Mica.
 	code := strings.ReplaceAll(http.StatusText(response.StatusCode), " ", "")
-	return apierr.WithStatus(response.StatusCode, code, "%s", apierr.Clip(strings.TrimSpace(string(text))))
+	return "", apierr.WithStatus(response.StatusCode, code, "%s", apierr.Clip(strings.TrimSpace(string(text))))
 }
 
 // temporary reports whether another try may succeed.

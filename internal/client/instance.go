@@ -16,11 +16,6 @@ func Live() *gen.Filter {
 	return Filter("instance-state-name", "pending", "running", "stopping", "stopped")
 }
 
-// InstancesNamed returns the live instances that have a Name tag.
-func (c *Client) InstancesNamed(ctx context.Context, name string) ([]*gen.Instance, error) {
-	return c.Instances(ctx, Live(), Filter("tag:Name", Literal(name)))
-}
-
 // Name returns an instance's Name tag, or "".
 func Name(i *gen.Instance) string { return Tag(i.Tags, "Name") }
 

@@ -42,7 +42,9 @@ type Plan struct {
 
 // PlanRollback plans a rollback and checks the caller's permissions. An empty snapshotID means the newest snapshot.
 func (c Client) PlanRollback(ctx context.Context, instanceID, snapshotID string) (*Plan, error) {
-	plan, err := client.Do(ctx, c.API, &jobs.PlanRollbackRequest{InstanceId: &instanceID, SnapshotId: ptr.NonZero(snapshotID)})
+	plan, err := client.Do(ctx, c.API, &jobs.PlanRollbackRequest{
+		InstanceId: &instanceID, SnapshotId: ptr.NonZero(snapshotID),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +73,9 @@ func (c Client) PlanClone(ctx context.Context, instanceID, snapshotID, name stri
 		})
 		return out.Job, err
 	}
-	plan, err := client.Do(ctx, c.API, &jobs.PlanCloneRequest{InstanceId: &instanceID, SnapshotId: snapshot, Name: &name})
+	plan, err := client.Do(ctx, c.API, &jobs.PlanCloneRequest{
+		InstanceId: &instanceID, SnapshotId: snapshot, Name: &name,
+	})
 	return &Plan{Effects: plan.Effects, start: start}, err
 }
 

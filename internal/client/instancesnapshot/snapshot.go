@@ -94,7 +94,9 @@ func (c Client) Get(ctx context.Context, id string) (*Snapshot, error) {
 }
 
 func (c Client) snapshots(ctx context.Context, filter *gen.Filter) ([]*Snapshot, error) {
-	out, err := client.Do(ctx, c.API, &gen.DescribeImagesRequest{Owners: []string{"self"}, Filters: []*gen.Filter{filter}})
+	out, err := client.Do(ctx, c.API, &gen.DescribeImagesRequest{
+		Owners: []string{"self"}, Filters: []*gen.Filter{filter},
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +110,9 @@ func (c Client) snapshots(ctx context.Context, filter *gen.Filter) ([]*Snapshot,
 		s.Created, _ = time.Parse(time.RFC3339, ptr.Val(i.CreationDate)) // the API has only this format
 		for _, m := range i.BlockDeviceMappings {
 			ebs := ptr.Val(m.Ebs)
-			s.Disks = append(s.Disks, Disk{ptr.Val(m.DeviceName), ptr.Val(ebs.SnapshotId), int(ptr.Val(ebs.VolumeSize))})
+			s.Disks = append(s.Disks, Disk{
+				ptr.Val(m.DeviceName), ptr.Val(ebs.SnapshotId), int(ptr.Val(ebs.VolumeSize)),
+			})
 		}
 		all = append(all, s)
 	}
