@@ -9,6 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
@@ -58,38 +60,36 @@ func (c *adminClient) completeArch(ctx context.Context, in *adminapi.Image) {
 // the caller may not ask.
 func (c *awsClient) onlyArch(ctx context.Context) string {
 	archOf := map[string]cpuarch.Arch{"t3.micro": cpuarch.X86, "t4g.micro": cpuarch.ARM64}
-	var out struct {
-		Types []string `xml:"instanceTypeOfferingSet>item>instanceType"`
-	}
-	err := c.ec2(ctx, "DescribeInstanceTypeOfferings", &out,
-		"Filter.1.Name", "instance-type", "Filter.1.Value.1", "t3.micro", "Filter.1.Value.2", "t4g.micro")
-	if err != nil || len(out.Types) != 1 {
+	filters := []*gen.Filter{client.Filter("instance-type", "t3.micro", "t4g.micro")}
+	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceTypeOfferingsRequest{Filters: filters})
+	if len(out.InstanceTypeOfferings) != 1 {
 		return ""
 	}
-	return string(archOf[out.Types[0]])
+	return string(archOf[*out.InstanceTypeOfferings[0].InstanceType])
 }
 
 // archOfType returns an instance type's architecture. It is empty for an invalid type, which the launch then reports.
 func (c *awsClient) archOfType(ctx context.Context, name string) string {
-	var out struct {
-		Arch string `xml:"instanceTypeSet>item>processorInfo>supportedArchitectures>item"`
+	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceTypesRequest{InstanceTypes: []string{name}})
+	if len(out.InstanceTypes) == 0 {
+		return ""
 	}
-	_ = c.ec2(ctx, "DescribeInstanceTypes", &out, "InstanceType.1", name)
-	return out.Arch
+	supported := out.InstanceTypes[0].ProcessorInfo.SupportedArchitectures
+	return supported[len(supported)-1] // i386 comes before x86_64
 }
 
 // chooseImage resolves the launch's image for the architecture of --arch, else of --type, else of the hosts.
-func (l *launch) chooseImage(ctx context.Context, name string) (*launchImage, error) {
+func (l *launch) chooseImage(ctx context.Context, name string) (*gen.Image, error) {
 	arch := l.arch
 	if arch == "" && l.instanceType != "" {
-		arch = l.client.archOfType(ctx, l.instanceType)
+		arch = l.api.archOfType(ctx, l.instanceType)
 	} else if arch == "" {
-		arch = l.client.onlyArch(ctx)
+		arch = l.api.onlyArch(ctx)
 	}
-	image, err := resolveImage(l.cmd, l.client, name, arch)
-	if err == nil && l.arch != "" && image.Arch != l.arch {
+	image, err := resolveImage(l.cmd, l.api, name, arch)
+	if err == nil && l.arch != "" && *image.Architecture != l.arch {
 		return nil, fmt.Errorf("the image %s (%s) is for %s, not for %s; choose another image, or omit --arch",
-			printable(image.Name), image.ID, image.Arch, l.arch)
+			printable(*image.Name), *image.ImageId, *image.Architecture, l.arch)
 	}
 	return image, err
 }

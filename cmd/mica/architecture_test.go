@@ -1,7 +1,6 @@
 package main
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 
@@ -16,15 +15,15 @@ func TestLaunchChoosesTheArchitecture(t *testing.T) {
 	arm := imageOf(operator, "demo-1-0123abcd", nil)
 	arm.Arch = "arm64"
 	cloud := imageCloud(t, imageOf(operator, "demo-1", nil), arm, imageOf(operator, "demo-2", nil), imageOf(operator, "web", nil))
-	client := &awsClient{http: http.DefaultClient, endpoint: cloud.URL, region: servicetest.Region, key: "AK" + servicetest.Account, secret: "secret"}
+	api := clientOf(t, cloud)
 	cmd := &cobra.Command{}
 	cmd.Flags().String("run-dir", t.TempDir(), "") // no server runs on this machine
 	cmd.SetContext(t.Context())
 	cmd.SetErr(importingHost{t, cloud})
 	want := func(image string, spec launchSpec, arch string) {
 		t.Helper()
-		l := &launch{launchSpec: spec, cmd: cmd, client: client}
-		if got, err := l.chooseImage(t.Context(), image); err != nil || got.Arch != arch {
+		l := &launch{launchSpec: spec, cmd: cmd, api: api}
+		if got, err := l.chooseImage(t.Context(), image); err != nil || *got.Architecture != arch {
 			t.Errorf("%s with %+v: got %+v, %v; want %s", image, spec, got, err, arch)
 		}
 	}
@@ -33,7 +32,7 @@ func TestLaunchChoosesTheArchitecture(t *testing.T) {
 	want("demo/1", launchSpec{instanceType: "m8g.large"}, "arm64")
 	want("demo/1", launchSpec{instanceType: "customg.3cpu-1gib"}, "arm64")
 	want("demo/2", launchSpec{arch: "arm64"}, "arm64") // from the catalog, although the name exists for x86_64
-	l := &launch{launchSpec: launchSpec{arch: "arm64"}, cmd: cmd, client: client}
+	l := &launch{launchSpec: launchSpec{arch: "arm64"}, cmd: cmd, api: api}
 	if _, err := l.chooseImage(t.Context(), "web"); err == nil || !strings.Contains(err.Error(), "is for x86_64, not for arm64") {
 		t.Errorf("an image that exists only for x86_64: %v", err)
 	}
@@ -47,7 +46,7 @@ func TestLaunchChoosesTheArchitecture(t *testing.T) {
 		t.Fatal(err)
 	}
 	want("demo/1", launchSpec{}, "arm64")
-	if got, err := client.typeOfSize(t.Context(), 2, 1024, "arm64", "uefi"); err != nil || got != "t4g.micro" {
+	if got, err := api.typeOfSize(t.Context(), 2, 1024, "arm64", "uefi"); err != nil || got != "t4g.micro" {
 		t.Errorf("the type is %q, %v", got, err)
 	}
 }

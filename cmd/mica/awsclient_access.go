@@ -24,6 +24,14 @@ import (
 	"github.com/micacloud/mica/internal/net/redirect"
 )
 
+// awsClient calls the API as an account's user, from any machine. newAWSClient finds its endpoint and credentials.
+type awsClient struct {
+	*client.Client
+	http     *http.Client
+	endpoint string
+	keys     client.Credentials
+}
+
 // clientFlags adds the flags that choose the endpoint and the credentials.
 func clientFlags(c *cobra.Command) {
 	c.Flags().String("profile", "", "`name` of the AWS profile to use (default: AWS_PROFILE, or mica; root on a server needs none)")
@@ -146,7 +154,7 @@ func (a clientAccess) client() (*awsClient, error) {
 	keys := client.Credentials{AccessKey: a.AccessKey, Secret: a.SecretKey, Token: a.token}
 	return &awsClient{
 		Client: client.New(web, a.Endpoint, a.Region, keys, useragent.CLI+"/"+version), http: web,
-		endpoint: strings.TrimSuffix(a.Endpoint, "/"), region: a.Region, key: a.AccessKey, secret: a.SecretKey, token: a.token,
+		endpoint: strings.TrimSuffix(a.Endpoint, "/"), keys: keys,
 	}, nil
 }
 

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"slices"
@@ -13,33 +12,23 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
-// imageDisk is a block device mapping of an image.
-type imageDisk struct {
-	Device   string `xml:"deviceName"`
-	Snapshot string `xml:"ebs>snapshotId"`
-}
-
 // isoSnapshot returns the snapshot of an ISO's CD, or "" if the image is not an ISO.
-func (i *launchImage) isoSnapshot() string {
-	if len(i.Disks) < 2 || i.Disks[0].Snapshot != "" || i.Disks[1].Device != model.CDDevices[0] {
+func isoSnapshot(i *gen.Image) string {
+	disks := i.BlockDeviceMappings
+	if len(disks) < 2 || snapshotOf(disks[0]) != "" || *disks[1].DeviceName != model.CDDevices[0] {
 		return ""
 	}
-	return i.Disks[1].Snapshot
+	return snapshotOf(disks[1])
 }
 
-// cdVolume is the part of DescribeVolumes' response that the cd commands use.
-type cdVolume struct {
-	ID         string `xml:"volumeId"`
-	State      string `xml:"status"`
-	Snapshot   string `xml:"snapshotId"`
-	Device     string `xml:"attachmentSet>item>device"`
-	Attachment string `xml:"attachmentSet>item>status"`
-	// Temporary is set for a volume that a launch or `mica cd insert` created for this instance.
-	Temporary bool `xml:"attachmentSet>item>deleteOnTermination"`
-}
+func snapshotOf(m *gen.BlockDeviceMapping) string { return ptr.Val(ptr.Val(m.Ebs).SnapshotId) }
 
 func cdCommand() *cobra.Command {
 	c := &cobra.Command{Use: "cd", Short: "Insert, eject and list the CDs of an instance"}
@@ -48,18 +37,18 @@ func cdCommand() *cobra.Command {
 }
 
 // onInstance completes a command whose first argument is an instance.
-func onInstance(c *cobra.Command, run func(*awsClient, *instance, []string) error) *cobra.Command {
+func onInstance(c *cobra.Command, run func(*awsClient, *gen.Instance, []string) error) *cobra.Command {
 	c.ValidArgsFunction = completeInstance
 	c.RunE = func(cmd *cobra.Command, args []string) error {
-		client, err := newAWSClient(cmd)
+		api, err := newAWSClient(cmd)
 		if err != nil {
 			return err
 		}
-		i, err := client.findInstance(cmd.Context(), args[0])
+		i, err := api.findInstance(cmd.Context(), args[0])
 		if err != nil {
 			return err
 		}
-		return run(client, i, args[1:])
+		return run(api, i, args[1:])
 	}
 	clientFlags(c)
 	return c
@@ -85,39 +74,40 @@ func cdInsertCommand() *cobra.Command {
 		Example: "  mica image import virtio-win.iso\n  mica cd insert desktop virtio-win",
 	}
 	c.Flags().StringVar(&drive, "drive", "", "`name` of the drive, sr0 or sr1 (default: the first empty drive)")
-	return onInstance(c, func(client *awsClient, i *instance, args []string) error {
+	return onInstance(c, func(api *awsClient, i *gen.Instance, args []string) error {
 		drives, err := chosenDrives(drive)
 		if err != nil {
 			return err
 		}
-		for _, d := range i.Disks {
-			drives = slices.DeleteFunc(slices.Clone(drives), func(device string) bool { return device == d.Device })
+		for _, d := range i.BlockDeviceMappings {
+			drives = slices.DeleteFunc(slices.Clone(drives), func(device string) bool {
+				return device == *d.DeviceName
+			})
 		}
 		if len(drives) == 0 {
-			return fmt.Errorf("%s has a CD in %s already; remove it with `mica cd eject`", i.label(), cmp.Or(drive, "each drive"))
+			return fmt.Errorf("%s has a CD in %s already; remove it with `mica cd eject`",
+				client.Label(i), cmp.Or(drive, "each drive"))
 		}
-		iso, err := client.findISO(c.Context(), args[0])
+		iso, err := api.findISO(c.Context(), args[0])
 		if err != nil {
 			return err
 		}
-		if err := client.insertCD(c.Context(), i, iso, drives[0]); err != nil {
+		if err := api.insertCD(c.Context(), i, iso, drives[0]); err != nil {
 			return err
 		}
-		fmt.Fprintf(c.OutOrStdout(), "Inserted %s into %s of %s.\n", printable(iso.Name), drives[0], i.label())
+		fmt.Fprintf(c.OutOrStdout(), "Inserted %s into %s of %s.\n", printable(*iso.Name), drives[0], client.Label(i))
 		return nil
 	})
 }
 
 // findISO returns the ISO with an ID, or the caller's or the operator's ISO with a name.
-func (c *awsClient) findISO(ctx context.Context, name string) (iso *launchImage, err error) {
+func (c *awsClient) findISO(ctx context.Context, name string) (iso *gen.Image, err error) {
 	if strings.HasPrefix(name, "ami-") {
 		iso, err = c.imageByID(ctx, name)
 	}
 	for _, owner := range []string{"self", "operator"} {
 		if iso == nil && err == nil {
-			var found *listedImage
-			found, err = c.newestImage(ctx, owner, []string{name, nameOfFile(name)}, "", "")
-			iso = launchable(found)
+			iso, err = c.newestImage(ctx, owner, []string{name, nameOfFile(name)}, "", "")
 		}
 	}
 	switch {
@@ -125,62 +115,70 @@ func (c *awsClient) findISO(ctx context.Context, name string) (iso *launchImage,
 		return nil, err
 	case iso == nil:
 		return nil, fmt.Errorf("no image is named %q; import the ISO file first with `mica image import` or `mica image upload`", name)
-	case iso.isoSnapshot() == "":
-		return nil, fmt.Errorf("the image %s is a disk, not an ISO", iso.ID)
+	case isoSnapshot(iso) == "":
+		return nil, fmt.Errorf("the image %s is a disk, not an ISO", *iso.ImageId)
 	}
 	return iso, nil
 }
 
 // insertCD creates a volume from an ISO and attaches it. The volume is deleted when it is ejected, or with the instance.
-func (c *awsClient) insertCD(ctx context.Context, i *instance, iso *launchImage, device string) error {
+func (c *awsClient) insertCD(ctx context.Context, i *gen.Instance, iso *gen.Image, device string) error {
 	// Ctrl-C does not interrupt these calls, so that it leaves no unattached volume.
 	calls, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
 	defer cancel()
-	var v cdVolume
-	err := c.ec2(calls, "CreateVolume", &v, "SnapshotId", iso.isoSnapshot(), "AvailabilityZone", i.Zone, "VolumeType", "gp3", "ClientToken", rand.Text())
+	v, err := client.Do(calls, c.Client, &gen.CreateVolumeRequest{
+		SnapshotId: new(isoSnapshot(iso)), AvailabilityZone: i.Placement.AvailabilityZone, VolumeType: new("gp3"),
+	})
 	if err != nil {
 		return err
 	}
-	if err := c.ec2(calls, "AttachVolume", nil, "VolumeId", v.ID, "InstanceId", i.ID, "Device", device); err != nil {
-		return errors.Join(err, c.ec2(calls, "DeleteVolume", nil, "VolumeId", v.ID))
-	}
-	err = c.ec2(calls, "ModifyInstanceAttribute", nil, "InstanceId", i.ID,
-		"BlockDeviceMapping.1.DeviceName", device, "BlockDeviceMapping.1.Ebs.DeleteOnTermination", "true")
+	err = client.Call(calls, c.Client, &gen.AttachVolumeRequest{
+		VolumeId: v.VolumeId, InstanceId: i.InstanceId, Device: &device,
+	})
 	if err != nil {
-		return fmt.Errorf("the CD was inserted, but its volume %s will remain after it is ejected: %w", v.ID, err)
+		return errors.Join(err, client.Call(calls, c.Client, &gen.DeleteVolumeRequest{VolumeId: v.VolumeId}))
 	}
-	return c.awaitVolume(ctx, v.ID, func(v cdVolume) bool { return v.Attachment != "attaching" })
+
+	err = client.Call(calls, c.Client, &gen.ModifyInstanceAttributeRequest{
+		InstanceId: i.InstanceId, BlockDeviceMappings: []*gen.InstanceBlockDeviceMappingSpecification{{
+			DeviceName: &device, Ebs: &gen.EbsInstanceBlockDeviceSpecification{DeleteOnTermination: new(true)},
+		}},
+	})
+	if err != nil {
+		return fmt.Errorf("the CD was inserted, but its volume %s will remain after it is ejected: %w",
+			*v.VolumeId, err)
+	}
+	return c.awaitVolume(ctx, *v.VolumeId, func(v *gen.Volume) bool {
+		return len(v.Attachments) == 0 || *v.Attachments[0].State != "attaching"
+	})
 }
 
-func (c *awsClient) cdVolumes(ctx context.Context, params ...string) ([]cdVolume, error) {
-	var out struct {
-		Volumes []cdVolume `xml:"volumeSet>item"`
-	}
-	err := c.ec2(ctx, "DescribeVolumes", &out, params...)
-	return out.Volumes, err
-}
-
-// cdsOf returns the volumes in some drives of an instance, in the order of the drives.
-func (c *awsClient) cdsOf(ctx context.Context, i *instance, drives []string) ([]cdVolume, error) {
-	all, err := c.cdVolumes(ctx, "Filter.1.Name", "attachment.instance-id", "Filter.1.Value.1", i.ID)
-	all = slices.DeleteFunc(all, func(v cdVolume) bool { return !slices.Contains(drives, v.Device) })
-	slices.SortFunc(all, func(a, b cdVolume) int { return strings.Compare(a.Device, b.Device) })
-	return all, err
-}
-
-func (c *awsClient) awaitVolume(ctx context.Context, id string, done func(cdVolume) bool) error {
-	for pause := 50 * time.Millisecond; ; pause = min(2*pause, time.Second) {
-		found, err := c.cdVolumes(ctx, "VolumeId.1", id)
-		if err == nil && (len(found) == 0 || found[0].State == "error") {
-			err = errors.New("it failed or was deleted")
-		}
-		if err == nil && done(found[0]) {
-			return nil
-		}
-		if err = cmp.Or(err, pauseFor(ctx, pause)); err != nil {
-			return fmt.Errorf("wait for the volume %s: %w", id, err)
+// cdsOf returns the volumes in some drives of an instance, in the order of the drives. Each has one attachment.
+func (c *awsClient) cdsOf(ctx context.Context, i *gen.Instance, drives []string) (cds []*gen.Volume, _ error) {
+	filters := []*gen.Filter{client.Filter("attachment.instance-id", *i.InstanceId)}
+	out, err := client.Do(ctx, c.Client, &gen.DescribeVolumesRequest{Filters: filters})
+	for _, drive := range drives {
+		for _, v := range out.Volumes {
+			if *v.Attachments[0].Device == drive {
+				cds = append(cds, v)
+			}
 		}
 	}
+	return cds, err
+}
+
+func (c *awsClient) awaitVolume(ctx context.Context, id string, done func(*gen.Volume) bool) error {
+	err := backoff.Quick.Poll(ctx, func() (bool, error) {
+		out, err := client.Do(ctx, c.Client, &gen.DescribeVolumesRequest{VolumeIds: []string{id}})
+		if len(out.Volumes) == 0 || *out.Volumes[0].State == "error" {
+			return false, cmp.Or(err, errors.New("it failed or was deleted"))
+		}
+		return done(out.Volumes[0]), nil
+	})
+	if err != nil {
+		return fmt.Errorf("wait for the volume %s: %w", id, err)
+	}
+	return nil
 }
 
 func cdEjectCommand() *cobra.Command {
@@ -191,34 +189,36 @@ func cdEjectCommand() *cobra.Command {
 			"be deleted with the instance, as those from a launch and from `mica cd insert` are. The ISO's image remains.",
 	}
 	c.Flags().StringVar(&drive, "drive", "", "`name` of the drive, sr0 or sr1 (default: both)")
-	return onInstance(c, func(client *awsClient, i *instance, _ []string) error {
+	return onInstance(c, func(api *awsClient, i *gen.Instance, _ []string) error {
 		drives, err := chosenDrives(drive)
 		if err != nil {
 			return err
 		}
-		cds, err := client.cdsOf(c.Context(), i, drives)
+		cds, err := api.cdsOf(c.Context(), i, drives)
 		if err == nil && len(cds) == 0 {
-			err = fmt.Errorf("%s has no CD in %s", i.label(), strings.Join(drives, " or "))
+			err = fmt.Errorf("%s has no CD in %s", client.Label(i), strings.Join(drives, " or "))
 		}
 		for _, v := range cds {
-			if err := client.ejectCD(c.Context(), i, v); err != nil {
+			if err := api.ejectCD(c.Context(), i, v); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.OutOrStdout(), "Ejected the CD from %s of %s.\n", v.Device, i.label())
+			fmt.Fprintf(c.OutOrStdout(), "Ejected the CD from %s of %s.\n", *v.Attachments[0].Device, client.Label(i))
 		}
 		return err
 	})
 }
 
-func (c *awsClient) ejectCD(ctx context.Context, i *instance, v cdVolume) error {
-	if err := c.ec2(ctx, "DetachVolume", nil, "VolumeId", v.ID, "InstanceId", i.ID); err != nil {
+func (c *awsClient) ejectCD(ctx context.Context, i *gen.Instance, v *gen.Volume) error {
+	detach := &gen.DetachVolumeRequest{VolumeId: v.VolumeId, InstanceId: i.InstanceId}
+	if err := client.Call(ctx, c.Client, detach); err != nil {
 		return err
 	}
-	if err := c.awaitVolume(ctx, v.ID, func(v cdVolume) bool { return v.State == "available" }); err != nil || !v.Temporary {
+	err := c.awaitVolume(ctx, *v.VolumeId, func(v *gen.Volume) bool { return *v.State == "available" })
+	if err != nil || !ptr.Val(v.Attachments[0].DeleteOnTermination) { // a launch and `mica cd insert` set this
 		return err
 	}
-	if err := c.ec2(ctx, "DeleteVolume", nil, "VolumeId", v.ID); err != nil {
-		return fmt.Errorf("the CD was ejected, but its volume %s was not deleted: %w", v.ID, err)
+	if err := client.Call(ctx, c.Client, &gen.DeleteVolumeRequest{VolumeId: v.VolumeId}); err != nil {
+		return fmt.Errorf("the CD was ejected, but its volume %s was not deleted: %w", *v.VolumeId, err)
 	}
 	return nil
 }
@@ -233,19 +233,20 @@ type listedCD struct {
 
 func cdListCommand() *cobra.Command {
 	c := withJSON(&cobra.Command{Use: "list INSTANCE", Short: "List the CDs of an instance", Args: cobra.ExactArgs(1)})
-	return onInstance(c, func(client *awsClient, i *instance, _ []string) error {
-		cds, err := client.cdsOf(c.Context(), i, model.CDDevices)
+	return onInstance(c, func(api *awsClient, i *gen.Instance, _ []string) error {
+		cds, err := api.cdsOf(c.Context(), i, model.CDDevices)
 		if err != nil {
 			return err
 		}
 		rows, t := []listedCD{}, newTable(c)
 		t.AppendHeader(table.Row{"Drive", "ISO", "Volume", "State"})
 		for _, v := range cds {
-			row := listedCD{Drive: v.Device, Volume: v.ID, State: v.Attachment}
+			row := listedCD{Drive: *v.Attachments[0].Device, Volume: *v.VolumeId, State: *v.Attachments[0].State}
 			// A user who may not describe images still gets the list.
-			images, _ := client.describeImages(c.Context(), "Filter.1.Name", "block-device-mapping.snapshot-id", "Filter.1.Value.1", cmp.Or(v.Snapshot, "none"))
+			filter := client.Filter("block-device-mapping.snapshot-id", cmp.Or(ptr.Val(v.SnapshotId), "none"))
+			images, _ := api.images(c.Context(), &gen.DescribeImagesRequest{Filters: []*gen.Filter{filter}})
 			if len(images) > 0 {
-				row.ISO = images[0].Name
+				row.ISO = ptr.Val(images[0].Name)
 			}
 			rows = append(rows, row)
 			t.AppendRow(table.Row{row.Drive, printable(row.ISO), row.Volume, row.State})

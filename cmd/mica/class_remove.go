@@ -11,6 +11,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 func classStopCommand() *cobra.Command {
@@ -103,8 +104,8 @@ func deleteClass(cmd *cobra.Command, c *adminClient, args []string) error {
 
 func awaitClassDeletion(cmd *cobra.Command, c *adminClient, class adminapi.ClassDetails) error {
 	for left := 0; ; {
-		if err := pauseFor(cmd.Context(), 500*time.Millisecond); err != nil {
-			return err
+		if !backoff.Sleep(cmd.Context(), 500*time.Millisecond) {
+			return cmd.Context().Err()
 		}
 		var all []adminapi.ClassView
 		if err := c.do(cmd.Context(), http.MethodGet, adminapi.PathClasses, nil, &all); err != nil {

@@ -12,6 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // nameSource lists names for shell completion. It ignores errors, because a shell has no place to show them.
@@ -77,27 +80,33 @@ func completeFrom(cmd *cobra.Command, source nameSource) ([]string, cobra.ShellC
 
 func instanceNames(cmd *cobra.Command) (names []string) {
 	if c, err := newAWSClient(cmd); err == nil {
-		all, _ := c.instances(cmd.Context(), liveStates...)
+		all, _ := c.Instances(cmd.Context(), client.Live())
 		for _, i := range all {
-			names = append(names, cmp.Or(i.name(), i.ID))
+			names = append(names, cmp.Or(client.Name(i), *i.InstanceId))
 		}
 	}
 	return names
 }
 
-func visibleImages(cmd *cobra.Command) (out struct {
-	IDs   []string `xml:"imagesSet>item>imageId"`
-	Names []string `xml:"imagesSet>item>name"`
-}) {
+func visibleImages(cmd *cobra.Command) (ids, names []string) {
 	if c, err := newAWSClient(cmd); err == nil {
-		_ = c.ec2(cmd.Context(), "DescribeImages", &out)
+		all, _ := c.images(cmd.Context(), &gen.DescribeImagesRequest{})
+		for _, i := range all {
+			ids, names = append(ids, *i.ImageId), append(names, ptr.Val(i.Name))
+		}
 	}
-	return out
+	return ids, names
 }
 
-func imageNames(cmd *cobra.Command) []string { return visibleImages(cmd).Names }
+func imageNames(cmd *cobra.Command) []string {
+	_, names := visibleImages(cmd)
+	return names
+}
 
-func imageIDs(cmd *cobra.Command) []string { return visibleImages(cmd).IDs }
+func imageIDs(cmd *cobra.Command) []string {
+	ids, _ := visibleImages(cmd)
+	return ids
+}
 
 func catalogNames(cmd *cobra.Command) (names []string) {
 	list, _ := loadCatalog(cmd, cmp.Or(flagValue(cmd, "catalog"), os.Getenv("MICA_CATALOG")))

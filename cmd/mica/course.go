@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
@@ -14,6 +17,7 @@ import (
 	api "github.com/micacloud/mica/controlplane/api/wire/gen/course"
 	"github.com/micacloud/mica/controlplane/services/course"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func courseCommand() *cobra.Command {
@@ -37,7 +41,7 @@ func courseCommand() *cobra.Command {
 // courseClient calls the course's API for one command.
 type courseClient struct {
 	cmd *cobra.Command
-	aws *awsClient
+	aws *client.Client
 	// exercise has only the steps that the command's argument names.
 	exercise courseExercise
 	oneStep  bool
@@ -54,9 +58,15 @@ type courseStep struct {
 	ID          string `json:"StepId"`
 	Title       string
 	Blocks      []course.Block
-	Question    string  `json:",omitempty"`
-	CompletedAt float64 `json:",omitempty"` // Unix time
+	Question    string   `json:",omitempty"`
+	CompletedAt unixTime `json:",omitzero"`
 }
+
+// unixTime is printed in seconds since 1970.
+type unixTime struct{ time.Time }
+
+// MarshalJSON implements json.Marshaler.
+func (t unixTime) MarshalJSON() ([]byte, error) { return json.Marshal(float64(t.UnixMilli()) / 1000) }
 
 // studentCommand returns a command that works with any account's credentials. It takes an argument if example is not empty.
 func studentCommand(use, short, example string, run func(*courseClient) error) *cobra.Command {
@@ -67,13 +77,13 @@ func studentCommand(use, short, example string, run func(*courseClient) error) *
 		if err != nil {
 			return err
 		}
-		client := &courseClient{cmd: cmd, aws: aws}
+		student := &courseClient{cmd: cmd, aws: aws.Client}
 		if len(args) > 0 {
-			if err := client.load(args[0]); err != nil {
+			if err := student.load(args[0]); err != nil {
 				return err
 			}
 		}
-		return run(client)
+		return run(student)
 	}
 	clientFlags(c)
 	return c
@@ -89,10 +99,6 @@ func courseNames(*cobra.Command) (names []string) {
 	return names
 }
 
-func (c *courseClient) call(name string, in map[string]any, out any) error {
-	return c.aws.callJSON(c.cmd.Context(), "course", "MicaCourse."+name, in, out)
-}
-
 func (c *courseClient) printf(format string, args ...any) {
 	fmt.Fprintf(c.cmd.OutOrStdout(), format, args...)
 }
@@ -103,7 +109,8 @@ func (c *courseClient) load(name string) error {
 	if n, err := strconv.Atoi(id); err == nil && n >= 1 && n <= len(course.Exercises()) {
 		id = course.Exercises()[n-1].ID
 	}
-	if err := c.call("GetExercise", map[string]any{"ExerciseId": id}, &c.exercise); err != nil || step == "" {
+	out, err := client.Do(c.cmd.Context(), c.aws, &api.GetExerciseRequest{ExerciseId: &id})
+	if err := cmp.Or(err, client.Convert(out, &c.exercise)); err != nil || step == "" {
 		return err
 	}
 	var ids []string
@@ -118,8 +125,8 @@ func (c *courseClient) load(name string) error {
 }
 
 func listCourse(c *courseClient) error {
-	var out api.ListExercisesResponse
-	if err := c.call("ListExercises", map[string]any{}, &out); err != nil {
+	out, err := client.Do(c.cmd.Context(), c.aws, &api.ListExercisesRequest{})
+	if err != nil {
 		return err
 	}
 	if wantsJSON(c.cmd) {
@@ -145,7 +152,7 @@ func showCourse(c *courseClient) error {
 		c.printf("\n== %s\n", s.Title)
 		c.printBlocks(s.Blocks, course.SectionGoal, course.SectionCLI, course.SectionGuest)
 		switch {
-		case s.CompletedAt != 0:
+		case !s.CompletedAt.IsZero():
 			c.printf("\nYou have completed this step.\n")
 		case s.Question != "":
 			c.printf("\nThen run: mica course check %s --answer ANSWER\n", s.ID)
@@ -184,11 +191,14 @@ func checkCourse(c *courseClient) error {
 	var results []result
 	var failure error
 	for _, s := range c.exercise.Steps {
-		r := result{ID: s.ID, Passed: s.CompletedAt != 0 && !c.oneStep}
+		r := result{ID: s.ID, Passed: !s.CompletedAt.IsZero() && !c.oneStep}
 		if !r.Passed {
-			if err := c.call("CheckStep", map[string]any{"StepId": s.ID, "Answer": flagValue(c.cmd, "answer")}, &r); err != nil {
+			request := &api.CheckStepRequest{StepId: &s.ID, Answer: new(flagValue(c.cmd, "answer"))}
+			out, err := client.Do(c.cmd.Context(), c.aws, request)
+			if err != nil {
 				return err
 			}
+			r.Passed, r.Missing = ptr.Val(out.Passed), ptr.Val(out.Missing)
 		}
 		if results = append(results, r); !r.Passed {
 			failure = fmt.Errorf("%s: %s", s.ID, printable(r.Missing))
@@ -207,8 +217,8 @@ func checkCourse(c *courseClient) error {
 func showCourseHost(c *courseClient) error {
 	var all []*api.Panel
 	for _, s := range c.exercise.Steps {
-		var view api.GetHostViewResponse
-		if err := c.call("GetHostView", map[string]any{"StepId": s.ID}, &view); err != nil {
+		view, err := client.Do(c.cmd.Context(), c.aws, &api.GetHostViewRequest{StepId: &s.ID})
+		if err != nil {
 			return err
 		}
 		if all = append(all, view.Panels...); wantsJSON(c.cmd) {

@@ -2,10 +2,8 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
 
@@ -37,20 +39,21 @@ func execCommand() *cobra.Command {
 			if timeout < time.Second || timeout > 48*time.Hour {
 				return errors.New("--timeout must be from 1s to 48h")
 			}
-			client, err := newAWSClient(cmd)
+			api, err := newAWSClient(cmd)
 			if err != nil {
 				return err
 			}
-			i, err := client.findInstance(cmd.Context(), args[0])
+			i, err := api.findInstance(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
-			id, err := client.sendCommand(context.WithoutCancel(cmd.Context()), i.ID, execScript(args[1:]), timeout)
+			id, err := api.sendCommand(context.WithoutCancel(cmd.Context()), *i.InstanceId, execScript(args[1:]),
+				timeout)
 			if err != nil {
 				return err
 			}
-			if err = client.awaitCommand(cmd, id, i.ID); cmd.Context().Err() != nil {
-				return client.cancelCommand(context.WithoutCancel(cmd.Context()), id)
+			if err = api.awaitCommand(cmd, id, *i.InstanceId); cmd.Context().Err() != nil {
+				return api.cancelCommand(context.WithoutCancel(cmd.Context()), id)
 			}
 			return err
 		},
@@ -76,29 +79,25 @@ func execScript(args []string) string {
 func (c *awsClient) sendCommand(ctx context.Context, instance, script string, timeout time.Duration) (id string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	body, err := json.Marshal(map[string]any{
-		"DocumentName": "AWS-RunShellScript", "InstanceIds": []string{instance}, "Comment": "mica exec", "TimeoutSeconds": 120,
-		"Parameters": map[string][]string{"commands": {script}, "executionTimeout": {strconv.Itoa(int(timeout.Seconds()))}},
+
+	out, err := client.DoOnce(ctx, c.Client, &ssm.SendCommandRequest{
+		DocumentName: new("AWS-RunShellScript"), InstanceIds: []string{instance}, Comment: new("mica exec"),
+		TimeoutSeconds: new(int64(120)),
+		Parameters: map[string][]string{
+			"commands": {script}, "executionTimeout": {strconv.Itoa(int(timeout.Seconds()))},
+		},
 	})
-	if err != nil {
-		return "", err
+	if err != nil && !client.Refused(err) {
+		err = fmt.Errorf("%w; "+
+			"the command may have been accepted, so check `aws ssm list-commands` before you try again", err)
 	}
-	header := map[string]string{"Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": "AmazonSSM.SendCommand"}
-	body, _, err = c.once(ctx, "ssm", http.MethodPost, "/", header, body)
-	if refused, ok := errors.AsType[errRefused](err); ok {
-		return "", refused.error
-	} else if err != nil {
-		return "", fmt.Errorf("%w; the command may have been accepted, so check `aws ssm list-commands` before you try again", err)
-	}
-	var out struct{ Command struct{ CommandID string } }
-	err = json.Unmarshal(body, &out)
-	return out.Command.CommandID, err
+	return ptr.Val(ptr.Val(out.Command).CommandId), err
 }
 
 func (c *awsClient) cancelCommand(ctx context.Context, id string) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	if err := c.callJSON(ctx, "ssm", "AmazonSSM.CancelCommand", map[string]any{"CommandId": id}, nil); err != nil {
+	if err := client.Call(ctx, c.Client, &ssm.CancelCommandRequest{CommandId: &id}); err != nil {
 		return fmt.Errorf("command %s may still be running: %w", id, err)
 	}
 	return fmt.Errorf("command %s is being cancelled", id)
@@ -106,28 +105,30 @@ func (c *awsClient) cancelCommand(ctx context.Context, id string) error {
 
 // awaitCommand waits until a command has ended, and prints its output.
 func (c *awsClient) awaitCommand(cmd *cobra.Command, id, instance string) error {
-	var out struct {
-		StatusDetails, StandardOutputContent, StandardErrorContent string
-		ResponseCode                                               int
-	}
 	unfinished := []string{"", "Pending", "InProgress", "Delayed", "Cancelling"}
-	for pause := 100 * time.Millisecond; slices.Contains(unfinished, out.StatusDetails); pause = min(pause*3/2, time.Second) {
-		time.Sleep(pause)
-		err := c.callJSON(cmd.Context(), "ssm", "AmazonSSM.GetCommandInvocation", map[string]any{"CommandId": id, "InstanceId": instance}, &out)
-		if err != nil {
-			return fmt.Errorf("command %s may still be running: %w", id, err)
-		}
+	var out *ssm.GetCommandInvocationResult
+	err := backoff.Quick.Poll(cmd.Context(), func() (_ bool, err error) {
+		out, err = client.Do(cmd.Context(), c.Client, &ssm.GetCommandInvocationRequest{
+			CommandId: &id, InstanceId: &instance,
+		})
+		return !slices.Contains(unfinished, ptr.Val(out.StatusDetails)), err
+	})
+	if err != nil {
+		return fmt.Errorf("command %s may still be running: %w", id, err)
 	}
-	fmt.Fprint(cmd.OutOrStdout(), out.StandardOutputContent)
-	fmt.Fprint(cmd.ErrOrStderr(), out.StandardErrorContent)
-	if len(out.StandardOutputContent) >= execStdoutLimit || len(out.StandardErrorContent) >= execStderrLimit {
+
+	stdout, stderr := ptr.Val(out.StandardOutputContent), ptr.Val(out.StandardErrorContent)
+	fmt.Fprint(cmd.OutOrStdout(), stdout)
+	fmt.Fprint(cmd.ErrOrStderr(), stderr)
+	if len(stdout) >= execStdoutLimit || len(stderr) >= execStderrLimit {
 		fmt.Fprintf(cmd.ErrOrStderr(), "\nmica: the output was cut off; all of it is in /var/lib/mica/commands/%s.0 in the guest\n", id)
 	}
-	switch {
-	case out.StatusDetails == "Success":
+
+	switch code := ptr.Val(out.ResponseCode); {
+	case *out.StatusDetails == "Success":
 		return nil
-	case out.StatusDetails == "Failed" && out.ResponseCode > 0 && out.ResponseCode < 256:
-		return exitStatus(out.ResponseCode)
+	case *out.StatusDetails == "Failed" && code > 0 && code < 256:
+		return exitStatus(code)
 	}
-	return fmt.Errorf("command %s ended with the status %s", id, out.StatusDetails)
+	return fmt.Errorf("command %s ended with the status %s", id, *out.StatusDetails)
 }

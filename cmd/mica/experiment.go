@@ -5,13 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func experimentCommand() *cobra.Command {
@@ -67,29 +69,37 @@ func (c experimentClient) start(args []string) error {
 	if err != nil {
 		return err
 	}
-	request := jsonObject{"experimentTemplateId": id}
+	request := &fis.StartExperimentRequest{ExperimentTemplateId: &id}
 	if c.flag("preview") {
-		request["experimentOptions"] = jsonObject{"actionsMode": "skip-all"}
+		request.ExperimentOptions = &fis.StartExperimentExperimentOptionsInput{ActionsMode: new("skip-all")}
 	} else if err := askToProceed(c.cmd, c.flag("yes"), fmt.Sprintf("Inject the faults of %q?", args[0])); err != nil {
 		return err
 	}
-	var out struct{ Experiment *experiment }
-	if err := c.fis(http.MethodPost, "/experiments", request, &out); err != nil {
+	out, err := client.Do(c.cmd.Context(), c.Client, request)
+	if err != nil {
 		return err
 	}
 	return c.follow(out.Experiment, "completed")
 }
 
 func (c experimentClient) stop(args []string) error {
-	e, err := c.experiment(http.MethodDelete, args[0])
+	if err := checkExperimentID(args[0]); err != nil {
+		return err
+	}
+	out, err := client.Do(c.cmd.Context(), c.Client, &fis.StopExperimentRequest{Id: &args[0]})
 	if err != nil {
 		return err
 	}
-	return c.follow(e, "stopped")
+	return c.follow(out.Experiment, "stopped")
 }
 
 // follow reports an experiment's progress on standard error, and prints the result. It fails unless the last status is want.
-func (c experimentClient) follow(e *experiment, want string) (err error) {
+func (c experimentClient) follow(begun *fis.Experiment, want string) error {
+	e := new(experiment)
+	err := client.Convert(begun, e)
+	if err != nil {
+		return err
+	}
 	if c.flag("no-wait") {
 		if wantsJSON(c.cmd) {
 			return printJSON(c.cmd, e)
@@ -98,18 +108,15 @@ func (c experimentClient) follow(e *experiment, want string) (err error) {
 		return nil
 	}
 	id, shown := e.ID, map[string]experimentState{}
-	for pause := 100 * time.Millisecond; e.Ended.IsZero(); pause = min(2*pause, 2*time.Second) {
+	for polls := 1; e.Ended.IsZero(); polls++ {
 		for _, name := range slices.Sorted(maps.Keys(e.Actions)) {
 			if state := e.Actions[name].State; state != shown[name] && state.Status != "pending" {
 				shown[name] = state
 				fmt.Fprintf(c.cmd.ErrOrStderr(), "%s: action %s: %s\n", id, printable(name), state)
 			}
 		}
-		select {
-		case <-c.cmd.Context().Done():
-		case <-time.After(pause):
-		}
-		if e, err = c.experiment(http.MethodGet, id); err != nil {
+		backoff.Sleep(c.cmd.Context(), backoff.Quick.After(polls))
+		if e, err = c.experiment(id); err != nil {
 			if c.cmd.Context().Err() != nil {
 				err = errors.New("interrupted")
 			}
@@ -123,7 +130,10 @@ func (c experimentClient) follow(e *experiment, want string) (err error) {
 }
 
 func (c experimentClient) show(args []string) error {
-	e, err := c.experiment(http.MethodGet, args[0])
+	if err := checkExperimentID(args[0]); err != nil {
+		return err
+	}
+	e, err := c.experiment(args[0])
 	if err != nil {
 		return err
 	}
@@ -131,23 +141,24 @@ func (c experimentClient) show(args []string) error {
 }
 
 func (c experimentClient) print(e *experiment) error {
-	targets, err := fisList[struct {
-		TargetName        string
-		TargetInformation struct{ ARN string }
-	}](c, "/experiments/"+e.ID+"/resolvedTargets")
+	request := &fis.ListExperimentResolvedTargetsRequest{ExperimentId: &e.ID}
+	targets, err := client.All(c.cmd.Context(), c.Client, request,
+		func(page *fis.ListExperimentResolvedTargetsResponse) []*fis.ResolvedTarget {
+			return page.ResolvedTargets
+		})
 	if err != nil {
 		return err
 	}
 	e.Resources = map[string][]string{}
 	for _, t := range targets {
-		_, id, _ := strings.Cut(t.TargetInformation.ARN, "/")
-		e.Resources[t.TargetName] = append(e.Resources[t.TargetName], id)
+		_, id, _ := strings.Cut(t.TargetInformation["arn"], "/")
+		e.Resources[*t.TargetName] = append(e.Resources[*t.TargetName], id)
 	}
 	if wantsJSON(c.cmd) {
 		return printJSON(c.cmd, e)
 	}
 	fmt.Fprintf(c.cmd.OutOrStdout(), "Experiment: %s\nState:      %s\nStarted:    %s\nEnded:      %s\n",
-		e.ID, e.State, utc(e.Created.Time), utc(e.Ended.Time))
+		e.ID, e.State, utc(e.Created), utc(e.Ended))
 	t := newTable(c.cmd)
 	t.AppendHeader(table.Row{"action", "type", "resources", "state"})
 	for _, name := range slices.Sorted(maps.Keys(e.Actions)) {
@@ -162,11 +173,11 @@ func (c experimentClient) print(e *experiment) error {
 }
 
 func (c experimentClient) list([]string) error {
-	all, err := fisList[experiment](c, "/experiments")
+	all, err := c.experiments()
 	if err != nil {
 		return err
 	}
-	slices.SortStableFunc(all, func(a, b experiment) int { return b.Created.Compare(a.Created.Time) })
+	slices.SortStableFunc(all, func(a, b experiment) int { return b.Created.Compare(a.Created) })
 	if wantsJSON(c.cmd) {
 		return printList(c.cmd, all)
 	}
@@ -181,7 +192,7 @@ func (c experimentClient) list([]string) error {
 		if e.Options.ActionsMode == "skip-all" {
 			e.State.Status += " (preview)"
 		}
-		t.AppendRow(table.Row{e.ID, cmp.Or(names[e.Template], e.Template), utc(e.Created.Time), e.State.Status})
+		t.AppendRow(table.Row{e.ID, cmp.Or(names[e.Template], e.Template), utc(e.Created), e.State.Status})
 	}
 	t.Render()
 	return nil
@@ -198,7 +209,9 @@ func (c experimentClient) listTemplates([]string) error {
 	t := newTable(c.cmd)
 	t.AppendHeader(table.Row{"name", "id", "description", "created"})
 	for _, template := range all {
-		t.AppendRow(table.Row{printable(template.Tags["Name"]), template.ID, printable(template.Description), utc(template.Created.Time)})
+		t.AppendRow(table.Row{
+			printable(template.Tags["Name"]), template.ID, printable(template.Description), utc(template.Created),
+		})
 	}
 	t.Render()
 	return nil
@@ -212,7 +225,7 @@ func (c experimentClient) deleteTemplate(args []string) error {
 	if err := askToProceed(c.cmd, c.flag("yes"), fmt.Sprintf("Delete the template %q? Its experiments continue.", args[0])); err != nil {
 		return err
 	}
-	if err := c.fis(http.MethodDelete, "/experimentTemplates/"+id, nil, new(struct{})); err != nil {
+	if err := client.Call(c.cmd.Context(), c.Client, &fis.DeleteExperimentTemplateRequest{Id: &id}); err != nil {
 		return err
 	}
 	fmt.Fprintf(c.cmd.OutOrStdout(), "Deleted the template %s.\n", id)

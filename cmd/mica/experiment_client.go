@@ -2,18 +2,15 @@ package main
 
 import (
 	"cmp"
-	"crypto/rand"
-	"encoding/json"
 	"fmt"
-	"net/http"
-	"net/url"
 	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // experimentClient calls the Fault Injection Service for one command.
@@ -33,57 +30,12 @@ func withExperimentClient(run func(c experimentClient, args []string) error) fun
 	}
 }
 
-type jsonObject = map[string]any
-
-// fis sends a request, and decodes the response into out. in may be nil.
-func (c experimentClient) fis(method, path string, in jsonObject, out any) (err error) {
-	var body []byte
-	if in != nil {
-		in["clientToken"] = rand.Text() // makes retries safe
-		if body, err = json.Marshal(in); err != nil {
-			return err
-		}
-	}
-	if body, _, err = c.do(c.cmd.Context(), "fis", method, path, map[string]string{"Content-Type": "application/json"}, body); err != nil {
-		return err
-	}
-	return json.Unmarshal(body, out)
-}
-
-// fisList returns all pages of a list. The last part of the path is also the name of the response's member.
-func fisList[T any](c experimentClient, path string) (all []T, err error) {
-	for query := ""; ; {
-		var page map[string]json.RawMessage
-		if err := c.fis(http.MethodGet, path+query, nil, &page); err != nil {
-			return nil, err
-		}
-		var items []T
-		if err := json.Unmarshal(page[path[strings.LastIndex(path, "/")+1:]], &items); err != nil {
-			return nil, err
-		}
-		all = append(all, items...)
-		var token string
-		if json.Unmarshal(page["nextToken"], &token) != nil || token == "" {
-			return all, nil
-		}
-		query = "?nextToken=" + url.QueryEscape(token)
-	}
-}
-
-// fisTime is read from seconds since 1970, and printed in RFC 3339.
-type fisTime struct{ time.Time }
-
-// UnmarshalJSON implements json.Unmarshaler.
-func (t *fisTime) UnmarshalJSON(text []byte) error {
-	seconds, err := strconv.ParseFloat(string(text), 64)
-	t.Time = time.UnixMilli(int64(seconds * 1000)).UTC()
-	return err
-}
+// The types below are what the commands print as JSON. client.Convert fills them from the responses.
 
 type experimentTemplate struct {
 	ID          string            `json:"id"`
 	Description string            `json:"description"`
-	Created     fisTime           `json:"creationTime"`
+	Created     time.Time         `json:"creationTime"`
 	Tags        map[string]string `json:"tags"`
 }
 
@@ -99,8 +51,8 @@ type experiment struct {
 	ID       string          `json:"id"`
 	Template string          `json:"experimentTemplateId"`
 	State    experimentState `json:"state"`
-	Created  fisTime         `json:"creationTime"`
-	Ended    fisTime         `json:"endTime,omitzero"`
+	Created  time.Time       `json:"creationTime"`
+	Ended    time.Time       `json:"endTime,omitzero"`
 	Options  struct {
 		ActionsMode string `json:"actionsMode"`
 	} `json:"experimentOptions"`
@@ -113,8 +65,12 @@ type experiment struct {
 	Resources map[string][]string `json:"resources,omitempty"`
 }
 
-func (c experimentClient) templates() ([]experimentTemplate, error) {
-	all, err := fisList[experimentTemplate](c, "/experimentTemplates")
+func (c experimentClient) templates() (all []experimentTemplate, _ error) {
+	found, err := client.All(c.cmd.Context(), c.Client, &fis.ListExperimentTemplatesRequest{},
+		func(page *fis.ListExperimentTemplatesResponse) []*fis.ExperimentTemplateSummary {
+			return page.ExperimentTemplates
+		})
+	err = cmp.Or(err, client.Convert(found, &all))
 	slices.SortStableFunc(all, func(a, b experimentTemplate) int { return cmp.Compare(a.Tags["Name"], b.Tags["Name"]) })
 	return all, err
 }
@@ -142,14 +98,24 @@ func (c experimentClient) findTemplate(name string) (string, error) {
 	return all[0].ID, nil
 }
 
-// experiment reads an experiment with the method GET, or stops it with DELETE.
-func (c experimentClient) experiment(method, id string) (*experiment, error) {
+func (c experimentClient) experiments() (all []experiment, _ error) {
+	found, err := client.All(c.cmd.Context(), c.Client, &fis.ListExperimentsRequest{},
+		func(page *fis.ListExperimentsResponse) []*fis.ExperimentSummary { return page.Experiments })
+	err = cmp.Or(err, client.Convert(found, &all))
+	return all, err
+}
+
+func checkExperimentID(id string) error {
 	if !experimentID.MatchString(id) {
-		return nil, fmt.Errorf("%q is not the ID of an experiment; `mica experiment list` shows the IDs", id)
+		return fmt.Errorf("%q is not the ID of an experiment; `mica experiment list` shows the IDs", id)
 	}
-	var out struct{ Experiment *experiment }
-	err := c.fis(method, "/experiments/"+id, nil, &out)
-	return out.Experiment, err
+	return nil
+}
+
+func (c experimentClient) experiment(id string) (*experiment, error) {
+	out, err := client.Do(c.cmd.Context(), c.Client, &fis.GetExperimentRequest{Id: &id})
+	e := new(experiment)
+	return e, cmp.Or(err, client.Convert(out.Experiment, e))
 }
 
 func experimentTemplateNames(cmd *cobra.Command) (names []string) {
@@ -164,7 +130,7 @@ func experimentTemplateNames(cmd *cobra.Command) (names []string) {
 
 func experimentIDs(cmd *cobra.Command) (names []string) {
 	if c, err := newAWSClient(cmd); err == nil {
-		all, _ := fisList[experiment](experimentClient{c, cmd}, "/experiments")
+		all, _ := experimentClient{c, cmd}.experiments()
 		for _, e := range all {
 			names = append(names, e.ID)
 		}

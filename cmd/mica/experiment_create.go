@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net/http"
-	"net/url"
 	"os"
 	"slices"
 	"strings"
@@ -16,7 +14,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
 	"github.com/micacloud/mica/internal/aws/arn"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
@@ -85,28 +87,30 @@ func (f *templateFlags) create(c experimentClient, args []string) error {
 	if slices.ContainsFunc(existing, func(t experimentTemplate) bool { return t.Tags["Name"] == name }) {
 		return fmt.Errorf("a template named %q already exists; delete it or choose another name", name)
 	}
-	inFile, _ := request["roleArn"].(string)
-	if request["roleArn"], err = c.roleARN(cmp.Or(f.role, inFile, defaultExperimentRole)); err != nil {
+	role, err := c.roleARN(cmp.Or(f.role, ptr.Val(request.RoleArn), defaultExperimentRole))
+	if err != nil {
 		return err
 	}
-	if tags, ok := request["tags"].(jsonObject); ok {
-		tags["Name"] = name
-	} else if request["tags"] == nil {
-		request["tags"] = jsonObject{"Name": name}
+	if request.Tags == nil {
+		request.Tags = map[string]string{}
 	}
-	var out struct{ ExperimentTemplate experimentTemplate }
-	if err := c.fis(http.MethodPost, "/experimentTemplates", request, &out); err != nil {
+	request.RoleArn, request.Tags["Name"], request.ClientToken = &role, name, nil
+
+	var created experimentTemplate
+	out, err := client.Do(c.cmd.Context(), c.Client, request)
+	if err := cmp.Or(err, client.Convert(out.ExperimentTemplate, &created)); err != nil {
 		return err
 	}
 	if wantsJSON(c.cmd) {
-		return printJSON(c.cmd, out.ExperimentTemplate)
+		return printJSON(c.cmd, created)
 	}
-	fmt.Fprintf(c.cmd.OutOrStdout(), "Created the template %q (%s). `mica experiment start` runs it.\n", name, out.ExperimentTemplate.ID)
+	fmt.Fprintf(c.cmd.OutOrStdout(), "Created the template %q (%s). `mica experiment start` runs it.\n",
+		name, created.ID)
 	return nil
 }
 
 // fromFile reads the input of `aws fis create-experiment-template`, or the output of `aws fis get-experiment-template`.
-func (f *templateFlags) fromFile(experimentClient) (jsonObject, error) {
+func (f *templateFlags) fromFile(experimentClient) (*fis.CreateExperimentTemplateRequest, error) {
 	const limit = 1 << 20 // of a request
 	file, err := os.Open(f.file)
 	if err != nil {
@@ -120,20 +124,24 @@ func (f *templateFlags) fromFile(experimentClient) (jsonObject, error) {
 	if len(text) > limit {
 		return nil, fmt.Errorf("%s is larger than 1 MiB, so it is not a template", f.file)
 	}
-	var request jsonObject
-	if err := json.Unmarshal([]byte(pasted.Text(text)), &request); err != nil || request == nil {
-		return nil, fmt.Errorf("%s is not a JSON object: %w", f.file, cmp.Or(err, errors.New("it is null")))
+
+	type template struct {
+		fis.CreateExperimentTemplateRequest
+		ID, ARN, CreationTime, LastUpdateTime, TargetAccountConfigurationsCount any // read-only, and ignored
 	}
-	if inner, ok := request["experimentTemplate"].(jsonObject); ok {
-		request = inner
+	var content struct {
+		template
+		ExperimentTemplate *template
 	}
-	for _, readOnly := range []string{"id", "arn", "creationTime", "lastUpdateTime", "targetAccountConfigurationsCount"} {
-		delete(request, readOnly)
+	d := json.NewDecoder(strings.NewReader(pasted.Text(text)))
+	d.DisallowUnknownFields() // otherwise a part of the template could be dropped silently
+	if err := d.Decode(&content); err != nil {
+		return nil, fmt.Errorf("%s is not a JSON object with a template that Mica supports: %w", f.file, err)
 	}
-	return request, nil
+	return &cmp.Or(content.ExperimentTemplate, &content.template).CreateExperimentTemplateRequest, nil
 }
 
-func (f *templateFlags) fromFlags(c experimentClient) (jsonObject, error) {
+func (f *templateFlags) fromFlags(c experimentClient) (*fis.CreateExperimentTemplateRequest, error) {
 	fault, known := experimentFaults[f.fault]
 	switch changed := c.cmd.Flags().Changed; {
 	case !known:
@@ -145,17 +153,16 @@ func (f *templateFlags) fromFlags(c experimentClient) (jsonObject, error) {
 	case changed("scope") && f.fault != "disconnect":
 		return nil, errors.New("--scope applies only to the fault disconnect")
 	}
-	var caller struct {
-		Account string `xml:"GetCallerIdentityResult>Account"`
-	}
-	if err := c.queryAction("sts", "GetCallerIdentity", url.Values{}, &caller); err != nil {
-		return nil, err
-	}
-	target, err := f.target(c, fault.targetType, caller.Account)
+
+	caller, err := client.Do(c.cmd.Context(), c.Client, &sts.GetCallerIdentityRequest{})
 	if err != nil {
 		return nil, err
 	}
-	parameters := jsonObject{}
+	target, err := f.target(c, fault.targetType, *caller.Account)
+	if err != nil {
+		return nil, err
+	}
+	parameters := map[string]string{}
 	if fault.duration != "" {
 		parameters[fault.duration] = fmt.Sprintf("PT%gS", f.duration.Seconds())
 	}
@@ -165,46 +172,56 @@ func (f *templateFlags) fromFlags(c experimentClient) (jsonObject, error) {
 	case "disconnect":
 		parameters["scope"] = f.scope
 	}
-	var stops []jsonObject
+
+	type stopCondition = fis.CreateExperimentTemplateStopConditionInput
+	var stops []*stopCondition
 	for _, name := range f.alarms {
 		if !arn.Is(name) {
-			name = arn.Of("cloudwatch", c.region, caller.Account, "alarm:"+name)
+			name = arn.Of("cloudwatch", c.Region, *caller.Account, "alarm:"+name)
 		}
-		stops = append(stops, jsonObject{"source": "aws:cloudwatch:alarm", "value": name})
+		stops = append(stops, &stopCondition{Source: new("aws:cloudwatch:alarm"), Value: &name})
 	}
 	if stops == nil {
-		stops = []jsonObject{{"source": "none"}}
+		stops = []*stopCondition{{Source: new("none")}}
 	}
-	planned := jsonObject{"actionId": fault.action, "parameters": parameters, "targets": jsonObject{fault.targetKey: fault.targetKey}}
-	return jsonObject{
-		"description":    fmt.Sprintf("%s: %s of %.400s", fault.title, target["selectionMode"], strings.Join(append(f.tags, f.targets...), ", ")),
-		"stopConditions": stops, "targets": jsonObject{fault.targetKey: target}, "actions": jsonObject{f.fault: planned},
+
+	selected := strings.Join(append(f.tags, f.targets...), ", ")
+	return &fis.CreateExperimentTemplateRequest{
+		Description:    new(fmt.Sprintf("%s: %s of %.400s", fault.title, *target.SelectionMode, selected)),
+		StopConditions: stops,
+		Targets:        map[string]*fis.CreateExperimentTemplateTargetInput{fault.targetKey: target},
+		Actions: map[string]*fis.CreateExperimentTemplateActionInput{f.fault: {
+			ActionId: &fault.action, Parameters: parameters,
+			Targets: map[string]string{fault.targetKey: fault.targetKey},
+		}},
 	}, nil
 }
 
-func (f *templateFlags) target(c experimentClient, kind, account string) (jsonObject, error) {
-	target := jsonObject{"resourceType": "aws:ec2:" + kind, "selectionMode": "ALL"}
+func (f *templateFlags) target(
+	c experimentClient, kind, account string,
+) (*fis.CreateExperimentTemplateTargetInput, error) {
+	target := &fis.CreateExperimentTemplateTargetInput{ResourceType: new("aws:ec2:" + kind), SelectionMode: new("ALL")}
 	if c.cmd.Flags().Changed("count") {
-		target["selectionMode"] = fmt.Sprintf("COUNT(%d)", f.count)
+		*target.SelectionMode = fmt.Sprintf("COUNT(%d)", f.count)
 	} else if c.cmd.Flags().Changed("percent") {
-		target["selectionMode"] = fmt.Sprintf("PERCENT(%d)", f.percent)
+		*target.SelectionMode = fmt.Sprintf("PERCENT(%d)", f.percent)
 	}
 	if len(f.tags) > 0 {
-		tags := jsonObject{}
+		target.ResourceTags = map[string]string{}
 		for _, tag := range f.tags {
 			key, value, ok := strings.Cut(tag, "=")
-			if !ok || tags[key] != nil {
+			if _, repeated := target.ResourceTags[key]; !ok || repeated {
 				return nil, fmt.Errorf("--tag %q must have the form KEY=VALUE, with each key only once", tag)
 			}
-			tags[key] = value
+			target.ResourceTags[key] = value
 		}
-		target["resourceTags"] = tags
 		if kind != "subnet" {
-			target["filters"] = []jsonObject{{"path": "State.Name", "values": []string{"running"}}}
+			target.Filters = []*fis.ExperimentTemplateTargetInputFilter{
+				{Path: new("State.Name"), Values: []string{"running"}},
+			}
 		}
 		return target, nil
 	}
-	var resources []string
 	for _, name := range f.targets {
 		resource := "subnet/" + name
 		if kind != "subnet" {
@@ -212,12 +229,11 @@ func (f *templateFlags) target(c experimentClient, kind, account string) (jsonOb
 			if err != nil {
 				return nil, err
 			}
-			resource = "instance/" + i.ID
+			resource = "instance/" + *i.InstanceId
 		} else if !strings.HasPrefix(name, "subnet-") {
 			return nil, fmt.Errorf("%q is not a subnet ID; to select a subnet by name, use --tag Name=NAME", name)
 		}
-		resources = append(resources, arn.Of("ec2", c.region, account, resource))
+		target.ResourceArns = append(target.ResourceArns, arn.Of("ec2", c.Region, account, resource))
 	}
-	target["resourceArns"] = resources
 	return target, nil
 }

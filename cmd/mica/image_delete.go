@@ -8,6 +8,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func imageDeleteCommand() *cobra.Command {
@@ -19,24 +23,24 @@ func imageDeleteCommand() *cobra.Command {
 			"machine.",
 		Example: "  mica image delete debian-12",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			client, err := newAWSClient(cmd)
+			api, err := newAWSClient(cmd)
 			if err != nil {
 				return err
 			}
-			image, err := client.ownImage(cmd.Context(), args[0])
+			image, err := api.ownImage(cmd.Context(), args[0])
 			if err != nil {
 				return err
 			}
 			who := "You"
-			if image.Public {
+			if ptr.Val(image.Public) {
 				who = "All accounts"
 			}
 			question := fmt.Sprintf("Delete %s (%s) and its snapshots? %s will no longer be able to launch it. Existing instances are not affected.",
-				image.Name, image.ID, who)
+				*image.Name, *image.ImageId, who)
 			if !yes && !confirm(cmd, question) {
 				return errors.New("the image was not deleted; answer yes, or add --yes")
 			}
-			return client.deleteImage(cmd, image)
+			return api.deleteImage(cmd, image)
 		},
 	}
 	clientFlags(c)
@@ -45,39 +49,37 @@ func imageDeleteCommand() *cobra.Command {
 }
 
 // ownImage returns the caller's image with an ID or a name.
-func (c *awsClient) ownImage(ctx context.Context, name string) (*listedImage, error) {
-	all, err := c.describeImages(ctx, "Owner.1", "self", "IncludeDisabled", "true")
+func (c *awsClient) ownImage(ctx context.Context, name string) (*gen.Image, error) {
+	all, err := c.images(ctx, &gen.DescribeImagesRequest{Owners: []string{"self"}, IncludeDisabled: new(true)})
 	if err != nil {
 		return nil, err
 	}
 	for _, wanted := range []string{name, strings.ReplaceAll(name, "/", "-")} {
-		if at := slices.IndexFunc(all, func(i *listedImage) bool { return i.ID == wanted || i.Name == wanted }); at >= 0 {
+		at := slices.IndexFunc(all, func(i *gen.Image) bool { return *i.ImageId == wanted || *i.Name == wanted })
+		if at >= 0 {
 			return all[at], nil
 		}
 	}
-	return nil, fmt.Errorf("your account has no image with the ID or name %q in %s", name, c.region)
+	return nil, fmt.Errorf("your account has no image with the ID or name %q in %s", name, c.Region)
 }
 
 // deleteImage deregisters an image with its snapshots, and reports the snapshots that remain.
-func (c *awsClient) deleteImage(cmd *cobra.Command, image *listedImage) error {
-	var out struct {
-		Snapshots []struct {
-			ID     string `xml:"snapshotId"`
-			Result string `xml:"returnCode"`
-		} `xml:"deleteSnapshotResultSet>item"`
-	}
-	if err := c.ec2(cmd.Context(), "DeregisterImage", &out, "ImageId", image.ID, "DeleteAssociatedSnapshots", "true"); err != nil {
+func (c *awsClient) deleteImage(cmd *cobra.Command, image *gen.Image) error {
+	request := &gen.DeregisterImageRequest{ImageId: image.ImageId, DeleteAssociatedSnapshots: new(true)}
+	out, err := client.Do(cmd.Context(), c.Client, request)
+	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "deleted %s (%s)\n", image.Name, image.ID)
+	fmt.Fprintf(cmd.OutOrStdout(), "deleted %s (%s)\n", *image.Name, *image.ImageId)
 	var failed error
-	for _, s := range out.Snapshots {
-		switch s.Result {
+	for _, s := range out.DeleteSnapshotResults {
+		switch id, result := *s.SnapshotId, *s.ReturnCode; result {
 		case "success":
 		case "skipped":
-			fmt.Fprintf(cmd.ErrOrStderr(), "kept snapshot %s, because another image or a backup uses it\n", s.ID)
+			fmt.Fprintf(cmd.ErrOrStderr(), "kept snapshot %s, because another image or a backup uses it\n", id)
 		default:
-			failed = errors.Join(failed, fmt.Errorf("snapshot %s was not deleted (%s): it is locked, or you lack the permission", s.ID, s.Result))
+			failed = errors.Join(failed, fmt.Errorf("snapshot %s was not deleted (%s): "+
+				"it is locked, or you lack the permission", id, result))
 		}
 	}
 	return failed

@@ -5,22 +5,22 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
-	"net/http"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // exportEndings are the formats that a file's name says.
@@ -40,22 +40,26 @@ func imageExportCommand() *cobra.Command {
 				return fmt.Errorf("%s: cannot tell the format from the file name; use the extension .qcow2, .raw, .vmdk, .vhd or "+
 					".ova, or specify --format", args[1])
 			}
-			client, err := newAWSClient(cmd)
+			api, err := newAWSClient(cmd)
 			if err != nil {
 				return err
 			}
-			var image struct {
-				Snapshot []string `xml:"imagesSet>item>blockDeviceMapping>item>ebs>snapshotId"`
-			}
-			if err := client.ec2(cmd.Context(), "DescribeImages", &image, "ImageId.1", args[0]); err != nil {
+			found, err := api.images(cmd.Context(), &gen.DescribeImagesRequest{ImageIds: args[:1]})
+			if err != nil {
 				return err
 			}
-			if len(image.Snapshot) == 0 {
+			snapshot := ""
+			for _, image := range found {
+				for _, m := range image.BlockDeviceMappings {
+					snapshot = cmp.Or(snapshot, snapshotOf(m))
+				}
+			}
+			if snapshot == "" {
 				return fmt.Errorf("the image %s has no snapshot", args[0])
 			}
 			part := args[1] + ".part"
 			defer os.Remove(part)
-			if err := client.fetchSnapshot(cmd.Context(), image.Snapshot[0], part); err != nil {
+			if err := api.fetchSnapshot(cmd.Context(), snapshot, part); err != nil {
 				return err
 			}
 			if as == imagestore.FormatRaw {
@@ -76,42 +80,34 @@ func (c *awsClient) fetchSnapshot(ctx context.Context, id, path string) error {
 		return err
 	}
 	defer out.Close()
-	for token := ""; ; {
-		query := url.Values{"maxResults": {"1000"}}
-		if token != "" {
-			query.Set("pageToken", token)
-		}
-		b, _, err := c.do(ctx, "ebs", http.MethodGet, "/snapshots/"+id+"/blocks?"+query.Encode(), nil, nil)
+
+	for request := (&ebs.ListSnapshotBlocksRequest{SnapshotId: &id, MaxResults: new(int64(1000))}); ; {
+		page, err := client.Do(ctx, c.Client, request)
 		if err != nil {
 			return fmt.Errorf("list the blocks of %s: %w", id, err)
 		}
-		var page struct {
-			Blocks []struct {
-				BlockIndex int64
-				BlockToken string
-			}
-			NextToken  string
-			VolumeSize int64
-		}
-		if err := json.Unmarshal(b, &page); err != nil {
+		if err := out.Truncate(*page.VolumeSize << 30); err != nil {
 			return err
 		}
-		if err := out.Truncate(page.VolumeSize << 30); err != nil {
-			return err
-		}
+
 		for _, x := range page.Blocks {
-			b, head, err := c.do(ctx, "ebs", http.MethodGet, fmt.Sprintf("/snapshots/%s/blocks/%d?%s", id, x.BlockIndex, url.Values{"blockToken": {x.BlockToken}}.Encode()), nil, nil)
+			b, err := client.Do(ctx, c.Client, &ebs.GetSnapshotBlockRequest{
+				SnapshotId: &id, BlockIndex: x.BlockIndex, BlockToken: x.BlockToken,
+			})
 			if err != nil {
-				return fmt.Errorf("block %d of %s: %w", x.BlockIndex, id, err)
+				return fmt.Errorf("block %d of %s: %w", *x.BlockIndex, id, err)
 			}
-			if sum := sha256.Sum256(b); base64.StdEncoding.EncodeToString(sum[:]) != head.Get("X-Amz-Checksum") || strconv.Itoa(len(b)) != head.Get("X-Amz-Data-Length") {
-				return fmt.Errorf("block %d of %s was corrupted in transit: its checksum or length does not match", x.BlockIndex, id)
+			sum := sha256.Sum256(b.BlockData)
+			if base64.StdEncoding.EncodeToString(sum[:]) != ptr.Val(b.Checksum) ||
+				int64(len(b.BlockData)) != ptr.Val(b.DataLength) {
+				return fmt.Errorf("block %d of %s was corrupted in transit: its checksum or length does not match",
+					*x.BlockIndex, id)
 			}
-			if _, err := out.WriteAt(b, x.BlockIndex*blockSize); err != nil {
+			if _, err := out.WriteAt(b.BlockData, *x.BlockIndex*blockSize); err != nil {
 				return err
 			}
 		}
-		if token = page.NextToken; token == "" {
+		if request.NextToken = page.NextToken; ptr.Val(page.NextToken) == "" {
 			return errors.Join(out.Sync(), out.Close())
 		}
 	}

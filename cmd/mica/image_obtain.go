@@ -1,18 +1,20 @@
 package main
 
 import (
-	"context"
-	"errors"
+	"cmp"
 	"fmt"
 	"net/http"
 	"os"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
@@ -24,7 +26,8 @@ func catalogVariable() string { return os.Getenv("MICA_CATALOG") }
 func isLocalOperator(cmd *cobra.Command, c *awsClient) bool {
 	admin, err := newAdminClient(cmd)
 	var access adminapi.Access
-	return err == nil && admin.do(cmd.Context(), http.MethodGet, "/v1/access", nil, &access) == nil && access.AccessKey == c.key
+	return err == nil && admin.do(cmd.Context(), http.MethodGet, "/v1/access", nil, &access) == nil &&
+		access.AccessKey == c.keys.AccessKey
 }
 
 // getImageHere does what `mica image get` does, and returns the image's ID instead of printing it.
@@ -39,61 +42,46 @@ func getImageHere(cmd *cobra.Command, entry catalog.Image, region, arch string) 
 	return strings.TrimSpace(id.String()), err
 }
 
-// importTask is an ImportImage response, or an item of DescribeImportImageTasks.
-type importTask struct {
-	ID       string `xml:"importTaskId"`
-	Image    string `xml:"imageId"`
-	Status   string `xml:"status"`
-	Message  string `xml:"statusMessage"`
-	Progress string `xml:"progress"`
-}
-
 // importFromCatalog imports an image from the server's catalog, shows the progress, and returns the image's ID. The server
 // reuses an import that is running or has completed. With an empty arch, the server chooses the architecture.
 func (c *awsClient) importFromCatalog(cmd *cobra.Command, name, arch string) (string, error) {
-	var task importTask
-	err := c.ec2(cmd.Context(), "ImportImage", &task, "Architecture", arch,
-		"TagSpecification.1.ResourceType", "import-image-task", "TagSpecification.1.Tag.1.Key", "mica:catalog", "TagSpecification.1.Tag.1.Value", name)
+	ctx := cmd.Context()
+	begun, err := client.Do(ctx, c.Client, &gen.ImportImageRequest{
+		Architecture:      ptr.NonZero(arch),
+		TagSpecifications: client.TagSpecs("import-image-task", map[string]string{"mica:catalog": name}),
+	})
 	if apierr.Is(err, "MissingParameter") {
 		return "", fmt.Errorf("the server's version cannot import from its catalog; run `mica image get %s` on a server", name)
 	}
-	if err == nil && task.Status == "active" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "importing %s as task %s, which continues if you interrupt this command\n", name, task.ID)
+	if err != nil || ptr.Val(begun.Status) == "completed" {
+		return ptr.Val(begun.ImageId), err
 	}
-	for shown := ""; err == nil && task.Status == "active"; {
-		if line := fmt.Sprintf("%s: %s, %s%%", name, task.Message, task.Progress); line != shown {
+
+	id, shown := *begun.ImportTaskId, ""
+	fmt.Fprintf(cmd.ErrOrStderr(), "importing %s as task %s, which continues if you interrupt this command\n", name, id)
+	var task *gen.ImportImageTask
+	err = backoff.Quick.Poll(ctx, func() (bool, error) {
+		out, err := client.Do(ctx, c.Client, &gen.DescribeImportImageTasksRequest{ImportTaskIds: []string{id}})
+		if len(out.ImportImageTasks) == 0 {
+			return false, cmp.Or(err, fmt.Errorf("task %s does not exist", id))
+		}
+
+		task = out.ImportImageTasks[0]
+		line := fmt.Sprintf("%s: %s, %s%%", name, ptr.Val(task.StatusMessage), ptr.Val(task.Progress))
+		if *task.Status == "active" && line != shown {
 			shown = line
 			fmt.Fprintln(cmd.ErrOrStderr(), line)
 		}
-		task, err = c.nextStatus(cmd.Context(), task.ID)
-	}
+		return *task.Status != "active", nil
+	})
+
 	switch {
 	case err != nil:
 		return "", err
-	case task.Status == "completed":
-		return task.Image, nil
-	case task.Message == "":
-		return "", fmt.Errorf("task %s was cancelled", task.ID)
+	case *task.Status == "completed":
+		return ptr.Val(task.ImageId), nil
+	case ptr.Val(task.StatusMessage) == "":
+		return "", fmt.Errorf("task %s was cancelled", id)
 	}
-	return "", fmt.Errorf("task %s: %s", task.ID, strings.TrimPrefix(task.Message, "ClientError: "))
-}
-
-// nextStatus returns an import task after a short pause.
-func (c *awsClient) nextStatus(ctx context.Context, id string) (importTask, error) {
-	select {
-	case <-ctx.Done():
-		return importTask{}, ctx.Err()
-	case <-time.After(500 * time.Millisecond):
-	}
-	var out struct {
-		Task importTask `xml:"importImageTaskSet>item"`
-	}
-	err := c.ec2(ctx, "DescribeImportImageTasks", &out, "ImportTaskId.1", id)
-	return out.Task, err
-}
-
-// isRefusal reports whether the API refused a request, as opposed to a task that failed or a server that is unreachable.
-func isRefusal(err error) bool {
-	_, ok := errors.AsType[*apierr.Error](err)
-	return ok
+	return "", fmt.Errorf("task %s: %s", id, strings.TrimPrefix(*task.StatusMessage, "ClientError: "))
 }

@@ -12,9 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // platformValue is the flag --platform.
@@ -60,9 +62,11 @@ func (c *adminClient) awaitImage(cmd *cobra.Command, id string) error {
 	}
 }
 
-// sendData uploads the disks after an OVA's root. It returns their parameters of RegisterImage, and the files from which an
-// interrupted upload resumes.
-func (u *imageUpload) sendData(ctx context.Context, root *imagestore.Disk) (params, files []string, err error) {
+// sendData uploads the disks after an OVA's root. It returns their mappings for RegisterImage, and the files from
+// which an interrupted upload resumes.
+func (u *imageUpload) sendData(
+	ctx context.Context, root *imagestore.Disk,
+) (mappings []*gen.BlockDeviceMapping, files []string, err error) {
 	for n, disk := range root.Data {
 		fmt.Fprintf(u.say, "uploading disk %d of %d\n", n+2, len(root.Data)+1)
 		raw, err := disk.Raw(ctx)
@@ -70,42 +74,36 @@ func (u *imageUpload) sendData(ctx context.Context, root *imagestore.Disk) (para
 			return nil, nil, err
 		}
 		disk.Source = root.Source + " " + strconv.Itoa(n+1) // names the file to resume from
-		data := &imageUpload{client: u.client, say: u.say, name: u.name}
+		data := &imageUpload{api: u.api, say: u.say, name: u.name}
 		if err := errors.Join(data.send(ctx, disk, raw), raw.Close()); err != nil {
 			return nil, nil, err
 		}
-		mapping := fmt.Sprintf("BlockDeviceMapping.%d.", n+2)
-		params = append(params, mapping+"DeviceName", lifecycle.DataDevice("/dev/xvda", n+1),
-			mapping+"Ebs.SnapshotId", data.Snapshot, mapping+"Ebs.DeleteOnTermination", "true")
+		mappings = append(mappings, &gen.BlockDeviceMapping{
+			DeviceName: new(lifecycle.DataDevice("/dev/xvda", n+1)),
+			Ebs:        &gen.EbsBlockDevice{SnapshotId: &data.Snapshot, DeleteOnTermination: new(true)},
+		})
 		files = append(files, data.file)
 	}
-	return params, files, nil
+	return mappings, files, nil
 }
 
-// withMachine adds to the parameters of RegisterImage, which so far are only tags, the platform and what an OVA says about its
-// machine. a may be nil. RegisterImage cannot enable Secure Boot by itself.
-func withMachine(tags []string, platform string, a *imagestore.Appliance, ownBootMode bool) []string {
-	count := 0
-	for n := 0; n < len(tags); n += 2 {
-		if strings.HasSuffix(tags[n], ".Key") {
-			count++
-		}
-	}
-	add := func(key, value string) {
-		if count++; count == 1 {
-			tags = append(tags, "TagSpecification.1.ResourceType", "image")
-		}
-		tag := fmt.Sprintf("TagSpecification.1.Tag.%d.", count)
-		tags = append(tags, tag+"Key", key, tag+"Value", value)
-	}
+// machineRequest begins a request with the login user, the platform, and what an OVA says about its machine. a may be
+// nil. RegisterImage cannot enable Secure Boot by itself.
+func machineRequest(user, platform string, a *imagestore.Appliance, ownBootMode bool) *gen.RegisterImageRequest {
+	tags := map[string]string{model.TagLoginUser: user}
 	switch {
 	case platform == platformWindows, platform == "" && a != nil && a.Windows:
-		add(model.TagPlatform, platformWindows)
+		tags[model.TagPlatform] = platformWindows
 	case a != nil && !a.Virtio:
-		add(model.TagHardware, model.HardwareCompatible)
+		tags[model.TagHardware] = model.HardwareCompatible
+	}
+
+	request := &gen.RegisterImageRequest{
+		VirtualizationType: new("hvm"), EnaSupport: new(true), RootDeviceName: new("/dev/xvda"),
+		TagSpecifications: client.TagSpecs("image", tags),
 	}
 	if a != nil && a.TPM && !ownBootMode {
-		tags = append(tags, "TpmSupport", "v2.0")
+		request.TpmSupport = new("v2.0")
 	}
-	return tags
+	return request
 }

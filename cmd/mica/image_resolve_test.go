@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -14,12 +13,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/server"
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/catalog"
 )
 
@@ -49,6 +50,18 @@ func imageCloud(t *testing.T, images ...model.Image) *servicetest.Cloud {
 		t.Fatal(err)
 	}
 	return cloud
+}
+
+// clientOf returns a client of the root user of servicetest.Account.
+func clientOf(t *testing.T, cloud *servicetest.Cloud) *awsClient {
+	access := adminapi.Access{
+		Endpoint: cloud.URL, Region: servicetest.Region, AccessKey: "AK" + servicetest.Account, SecretKey: "secret",
+	}
+	api, err := clientAccess{Access: access}.client()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return api
 }
 
 func testImageID(n int) string { return fmt.Sprintf("ami-%017d", n) }
@@ -82,24 +95,26 @@ func TestResolveImage(t *testing.T) {
 		imageOf(operator, "demo-1", nil), imageOf(operator, "demo-1-0123abcd", nil), imageOf(operator, "demo-1-minimal", nil), imageOf(stranger, "demo-1", nil),
 		imageOf(me, "web", nil), imageOf(me, "web-0123abcd", model.Tags{"mica:snapshot-of": "i-1"}), imageOf(operator, "web", nil),
 		imageOf(stranger, "theirs", nil), imageOf(stranger, "demo-2", nil), imageOf(me, "web-20260101", nil))
-	client := &awsClient{http: http.DefaultClient, endpoint: cloud.URL, region: servicetest.Region, key: "AK" + me, secret: "secret"}
+	api := clientOf(t, cloud)
 	cmd := &cobra.Command{}
 	cmd.Flags().String("run-dir", t.TempDir(), "") // no server runs on this machine
 	cmd.SetContext(t.Context())
 	cmd.SetErr(importingHost{t, cloud})
 	for name, want := range map[string]int{"demo/1": 1, "demo": 1, "demo-1": 1, "web": 4, "theirs": 7, testImageID(3): 3} {
-		if got, err := resolveImage(cmd, client, name, ""); err != nil || got.ID != testImageID(want) || len(got.Disks) != 1 {
+		if got, err := resolveImage(cmd, api, name, ""); err != nil || *got.ImageId != testImageID(want) ||
+			len(got.BlockDeviceMappings) != 1 {
 			t.Errorf("%s: %+v, %v; want image %d", name, got, err, want)
 		}
 	}
 	for _, name := range []string{"demo-2", "demo/2"} {
-		got, err := resolveImage(cmd, client, name, "")
-		if err != nil || got.Tags.get(model.TagLoginUser) != "demo" || store.SnapshotsByOwner.Count(cloud.DB.Stale(), store.Key(me, servicetest.Region)) != 1 {
+		got, err := resolveImage(cmd, api, name, "")
+		if err != nil || client.Tag(got.Tags, model.TagLoginUser) != "demo" ||
+			store.SnapshotsByOwner.Count(cloud.DB.Stale(), store.Key(me, servicetest.Region)) != 1 {
 			t.Errorf("a missing image should be imported once: %+v, %v", got, err)
 		}
 	}
 	for name, want := range map[string]string{"broken": ": wrong checksum", "demo/3": "only demo/1, demo/2", "w*": `no image is named "w*"`} {
-		if _, err := resolveImage(cmd, client, name, ""); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := resolveImage(cmd, api, name, ""); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", name, err, want)
 		}
 	}
@@ -117,10 +132,11 @@ func TestResolveImageDoesNotTrustAStranger(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	client := &awsClient{http: http.DefaultClient, endpoint: cloud.URL, region: servicetest.Region, key: "AK" + servicetest.Account, secret: "secret"}
+	api := clientOf(t, cloud)
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
-	if got, err := resolveImage(cmd, client, "demo/2", ""); err == nil || !strings.Contains(err.Error(), "use the ID "+testImageID(0)) {
+	if got, err := resolveImage(cmd, api, "demo/2", ""); err == nil ||
+		!strings.Contains(err.Error(), "use the ID "+testImageID(0)) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 }

@@ -10,10 +10,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
-	"strconv"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -21,11 +20,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
@@ -45,30 +49,30 @@ func imageUploadCommand() *cobra.Command {
 			"If the upload is interrupted, run the same command again to resume it.",
 		Example: "  mica image upload disk.vmdk --name web --profile research",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			client, err := newAWSClient(cmd)
+			api, err := newAWSClient(cmd)
 			if err != nil {
 				return err
 			}
 			if name == "" {
 				name = nameOfFile(args[0])
 			}
-			tags, err := loginUserTag(user)
-			if err != nil {
-				return err
+			if user != "" && !publisher.ValidUser(user) {
+				return fmt.Errorf("invalid --user %q: "+
+					"a login user has up to 32 letters, digits, dots, dashes and underscores", user)
 			}
-			u := &imageUpload{client: client, say: cmd.ErrOrStderr(), name: name}
+			u := &imageUpload{api: api, say: cmd.ErrOrStderr(), name: name}
 			disk, raw, done, err := openDisk(cmd.Context(), args[0], imagestore.Format(format))
 			if err != nil {
 				return err
 			}
 			defer done()
 			if architecture == "" {
-				architecture = cmp.Or(client.onlyArch(cmd.Context()), string(cpuarch.Native()))
+				architecture = cmp.Or(api.onlyArch(cmd.Context()), string(cpuarch.Native()))
 			}
 			if architecture == string(cpuarch.ARM64) {
 				disk.Appliance = nil // arm64 has neither Windows nor compatible hardware
 			}
-			tags = withMachine(tags, platform, disk.Appliance, mode != "")
+			request := machineRequest(user, platform, disk.Appliance, mode != "")
 			if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
 				mode = disk.BootMode
 			}
@@ -79,19 +83,18 @@ func imageUploadCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			tags = append(tags, mappings...)
-			var made struct {
-				ID string `xml:"imageId"`
-			}
-			if err := client.ec2(cmd.Context(), "RegisterImage", &made, append(append(tags, uploadedMapping(disk, raw.Size, u.Snapshot)...),
-				"Name", name, "Description", description, "Architecture", architecture, "BootMode", mode, "VirtualizationType", "hvm",
-				"EnaSupport", "true", "RootDeviceName", "/dev/xvda")...); err != nil {
+
+			request.Name, request.Description = &name, ptr.NonZero(description)
+			request.Architecture, request.BootMode = &architecture, ptr.NonZero(mode)
+			request.BlockDeviceMappings = slices.Insert(mappings, 0, uploadedMapping(disk, raw.Size, u.Snapshot))
+			made, err := client.Do(cmd.Context(), api.Client, request)
+			if err != nil {
 				return fmt.Errorf("the disk was uploaded to snapshot %s, but registering the AMI failed: %w", u.Snapshot, err)
 			}
 			for _, file := range append(resumeFiles, u.file) {
 				_ = os.Remove(file)
 			}
-			fmt.Fprintln(cmd.OutOrStdout(), made.ID)
+			fmt.Fprintln(cmd.OutOrStdout(), *made.ImageId)
 			return nil
 		},
 	}
@@ -106,25 +109,13 @@ func imageUploadCommand() *cobra.Command {
 	return c
 }
 
-// uploadedMapping returns the parameters of RegisterImage that make a snapshot the root volume, or the CD of an ISO.
-func uploadedMapping(disk *imagestore.Disk, size int64, snapshot string) []string {
-	const at = "BlockDeviceMapping.1."
-	if disk.ISO {
-		return []string{at + "DeviceName", model.CDDevices[0], at + "Ebs.SnapshotId", snapshot}
+// uploadedMapping makes a snapshot the root volume, or the CD of an ISO.
+func uploadedMapping(disk *imagestore.Disk, size int64, snapshot string) *gen.BlockDeviceMapping {
+	m := &gen.BlockDeviceMapping{DeviceName: new(model.CDDevices[0]), Ebs: &gen.EbsBlockDevice{SnapshotId: &snapshot}}
+	if !disk.ISO {
+		m.DeviceName, m.Ebs.VolumeSize = new("/dev/xvda"), new(max((size+1<<30-1)>>30, adminapi.DefaultRootGiB))
 	}
-	gib := max((size+1<<30-1)>>30, adminapi.DefaultRootGiB)
-	return []string{at + "DeviceName", "/dev/xvda", at + "Ebs.SnapshotId", snapshot, at + "Ebs.VolumeSize", strconv.FormatInt(gib, 10)}
-}
-
-// loginUserTag returns the parameters of RegisterImage that record a login user, if there is one.
-func loginUserTag(user string) ([]string, error) {
-	if user == "" {
-		return nil, nil
-	}
-	if !publisher.ValidUser(user) {
-		return nil, fmt.Errorf("invalid --user %q: a login user has up to 32 letters, digits, dots, dashes and underscores", user)
-	}
-	return []string{"TagSpecification.1.ResourceType", "image", "TagSpecification.1.Tag.1.Key", model.TagLoginUser, "TagSpecification.1.Tag.1.Value", user}, nil
+	return m
 }
 
 // openDisk checks a disk in a file as an import does, and returns its content too.
@@ -160,10 +151,10 @@ type imageUpload struct {
 	Snapshot string
 	Next     int64 // all blocks before this one were sent
 
-	client *awsClient
-	say    io.Writer
-	name   string
-	file   string
+	api  *awsClient
+	say  io.Writer
+	name string
+	file string
 }
 
 // send makes a snapshot of a disk.
@@ -172,7 +163,7 @@ func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imag
 	if err != nil {
 		return err
 	}
-	of := sha256.Sum256([]byte(u.client.endpoint + " " + u.client.region + " " + u.client.key + " " + disk.Source))
+	of := sha256.Sum256([]byte(u.api.endpoint + " " + u.api.Region + " " + u.api.keys.AccessKey + " " + disk.Source))
 	u.file = filepath.Join(cache, "mica", "uploads", hex.EncodeToString(of[:])+".json")
 	if b, err := os.ReadFile(u.file); err == nil && json.Unmarshal(b, u) == nil && u.Snapshot != "" {
 		state, err := u.state(ctx)
@@ -199,58 +190,45 @@ func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imag
 	if err != nil {
 		return fmt.Errorf("%w; run the same command again to resume", err)
 	}
-	_, _, err = u.client.do(ctx, "ebs", http.MethodPost, "/snapshots/completion/"+u.Snapshot, map[string]string{
-		"X-Amz-ChangedBlocksCount": strconv.FormatInt(count, 10), "X-Amz-Checksum": sum, "X-Amz-Checksum-Algorithm": "SHA256", "X-Amz-Checksum-Aggregation-Method": "LINEAR",
-	}, nil)
+	err = client.Call(ctx, u.api.Client, &ebs.CompleteSnapshotRequest{
+		SnapshotId: &u.Snapshot, ChangedBlocksCount: &count,
+		Checksum: &sum, ChecksumAlgorithm: new("SHA256"), ChecksumAggregationMethod: new("LINEAR"),
+	})
 	if err != nil {
 		if state, _ := u.state(ctx); state != "pending" && state != "completed" { // it was sent before, perhaps
 			return err
 		}
 	}
-	for {
-		switch state, err := u.state(ctx); {
-		case err != nil:
-			return err
-		case state == "completed":
-			return nil
-		case state != "pending":
+
+	return backoff.Quick.Poll(ctx, func() (bool, error) {
+		state, err := u.state(ctx)
+		if err == nil && state != "pending" && state != "completed" {
 			_ = os.Remove(u.file)
-			return fmt.Errorf("snapshot %s is in state %s; run the command again", u.Snapshot, state)
+			err = fmt.Errorf("snapshot %s is in state %s; run the command again", u.Snapshot, state)
 		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(time.Second):
-		}
-	}
+		return state == "completed", err
+	})
 }
 
-// state is that of the snapshot; empty: there is none any more.
+// state returns the snapshot's state, or "" if the snapshot does not exist anymore.
 func (u *imageUpload) state(ctx context.Context) (string, error) {
-	var out struct {
-		State []string `xml:"snapshotSet>item>status"`
-	}
-	err := u.client.ec2(ctx, "DescribeSnapshots", &out, "Filter.1.Name", "snapshot-id", "Filter.1.Value.1", u.Snapshot)
-	if err != nil || len(out.State) == 0 {
+	filters := []*gen.Filter{client.Filter("snapshot-id", u.Snapshot)}
+	out, err := client.Do(ctx, u.api.Client, &gen.DescribeSnapshotsRequest{Filters: filters})
+	if len(out.Snapshots) == 0 {
 		return "", err
 	}
-	return out.State[0], nil
+	return *out.Snapshots[0].State, nil
 }
 
 func (u *imageUpload) begin(ctx context.Context, size int64) error {
-	body, err := json.Marshal(map[string]any{"VolumeSize": (size + 1<<30 - 1) >> 30, "Description": "Uploaded for image " + u.name, "Timeout": 24 * 60})
+	made, err := client.Do(ctx, u.api.Client, &ebs.StartSnapshotRequest{
+		VolumeSize: new((size + 1<<30 - 1) >> 30), Description: new("Uploaded for image " + u.name),
+		Timeout: new(int64(24 * 60)),
+	})
 	if err != nil {
 		return err
 	}
-	out, _, err := u.client.do(ctx, "ebs", http.MethodPost, "/snapshots", map[string]string{"Content-Type": "application/json"}, body)
-	if err != nil {
-		return err
-	}
-	var made struct{ SnapshotId string }
-	if err := json.Unmarshal(out, &made); err != nil {
-		return err
-	}
-	u.Snapshot, u.Next = made.SnapshotId, 0
+	u.Snapshot, u.Next = *made.SnapshotId, 0
 	return u.save()
 }
 
@@ -318,10 +296,10 @@ func (u *imageUpload) block(ctx context.Context, raw *imagestore.Exported, index
 	if index < u.Next {
 		return nil
 	}
-	_, _, err := u.client.do(ctx, "ebs", http.MethodPut, fmt.Sprintf("/snapshots/%s/blocks/%d", u.Snapshot, index), map[string]string{
-		"Content-Type": "application/octet-stream", "X-Amz-Data-Length": strconv.Itoa(blockSize), "X-Amz-Checksum": base64.StdEncoding.EncodeToString(s[:]), "X-Amz-Checksum-Algorithm": "SHA256",
-	}, b)
-	return err
+	return client.Call(ctx, u.api.Client, &ebs.PutSnapshotBlockRequest{
+		SnapshotId: &u.Snapshot, BlockIndex: &index, BlockData: b, DataLength: new(int64(blockSize)),
+		Checksum: new(base64.StdEncoding.EncodeToString(s[:])), ChecksumAlgorithm: new("SHA256"),
+	})
 }
 
 func isZero(b []byte) bool {

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
-	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // autoStopFlags are the flags that mica launch and mica auto-stop share.
@@ -58,16 +58,6 @@ func (f *autoStopFlags) tags(now time.Time) (model.Tags, error) {
 	return tags, err
 }
 
-// tagParams returns the request parameters for the tags that have a value.
-func tagParams(prefix string, tags model.Tags) (params []string) {
-	for _, key := range slices.Sorted(maps.Keys(tags)) {
-		if at := prefix + strconv.Itoa(len(params)/4+1); tags[key] != "" {
-			params = append(params, at+".Key", key, at+".Value", tags[key])
-		}
-	}
-	return params
-}
-
 func autoStopCommand() *cobra.Command {
 	var f autoStopFlags
 	c := withJSON(&cobra.Command{
@@ -77,54 +67,58 @@ func autoStopCommand() *cobra.Command {
 		Example: "  mica auto-stop web --expires 3d --idle-stop 1h\n  mica auto-stop web --expires none",
 	})
 	f.addTo(c)
-	return onInstance(c, func(client *awsClient, i *instance, _ []string) error {
+	return onInstance(c, func(api *awsClient, i *gen.Instance, _ []string) error {
 		tags, err := f.tags(time.Now())
 		if err != nil {
 			return err
 		}
-		if err := client.changeTags(c.Context(), i.ID, tags); err != nil {
+		if err := api.changeTags(c.Context(), *i.InstanceId, tags); err != nil {
 			return err
 		}
-		if i, err = client.findInstance(c.Context(), i.ID); err != nil {
+		if i, err = api.findInstance(c.Context(), *i.InstanceId); err != nil {
 			return err
 		}
-		return showAutoStop(c, client, i)
+		return showAutoStop(c, api, i)
 	})
 }
 
 // changeTags sets all tags in one call, so that no mix of old and new limits is ever in force. It then deletes the empty tags.
 func (c *awsClient) changeTags(ctx context.Context, id string, tags model.Tags) error {
-	var removed []string
+	var removed []*gen.Tag
 	set := model.Tags{}
 	for key, value := range tags {
 		if set[key] = cmp.Or(value, "none"); value == "" {
-			removed = append(removed, "Tag."+strconv.Itoa(len(removed)/2+1)+".Key", key)
+			removed = append(removed, &gen.Tag{Key: &key})
 		}
 	}
 	if len(set) == 0 {
 		return nil
 	}
-	if err := c.ec2(ctx, "CreateTags", nil, append(tagParams("Tag.", set), "ResourceId.1", id)...); err != nil || removed == nil {
+	err := client.Call(ctx, c.Client, &gen.CreateTagsRequest{Resources: []string{id}, Tags: client.Tags(set)})
+	if err != nil || removed == nil {
 		return err
 	}
-	return c.ec2(ctx, "DeleteTags", nil, append(removed, "ResourceId.1", id)...)
+	return client.Call(ctx, c.Client, &gen.DeleteTagsRequest{Resources: []string{id}, Tags: removed})
 }
 
-func showAutoStop(cmd *cobra.Command, client *awsClient, i *instance) error {
+func showAutoStop(cmd *cobra.Command, api *awsClient, i *gen.Instance) error {
 	ofAccount := func(name string) string {
-		var out struct {
-			Value string `xml:"accountAttributeSet>item>attributeValueSet>item>attributeValue"`
-		}
-		if client.ec2(cmd.Context(), "DescribeAccountAttributes", &out, "AttributeName.1", name) != nil {
+		out, err := client.Do(cmd.Context(), api.Client, &gen.DescribeAccountAttributesRequest{
+			AttributeNames: []string{name},
+		})
+		if err != nil {
 			return "unknown" // the user may lack this permission
 		}
-		return out.Value
+		if len(out.AccountAttributes) == 0 || len(out.AccountAttributes[0].AttributeValues) == 0 {
+			return ""
+		}
+		return ptr.Val(out.AccountAttributes[0].AttributeValues[0].AttributeValue)
 	}
 	rows := []struct{ key, label, value string }{
-		{"expires_at", "Expires at", i.Tags.get(model.TagExpiresAt)},
-		{"max_run_time", "Maximum run time", i.Tags.get(model.TagMaxRunTime)},
-		{"on_expiry", "On expiry", cmp.Or(i.Tags.get(model.TagExpiryAction), "stop")},
-		{"idle_stop", "Idle stop", i.Tags.get(model.TagIdleStop)},
+		{"expires_at", "Expires at", client.Tag(i.Tags, model.TagExpiresAt)},
+		{"max_run_time", "Maximum run time", client.Tag(i.Tags, model.TagMaxRunTime)},
+		{"on_expiry", "On expiry", cmp.Or(client.Tag(i.Tags, model.TagExpiryAction), "stop")},
+		{"idle_stop", "Idle stop", client.Tag(i.Tags, model.TagIdleStop)},
 		{"account_max_run_time", "Account's maximum run time", ofAccount(model.TagMaxRunTime)},
 		{"account_idle_stop", "Account's idle stop", ofAccount(model.TagIdleStop)},
 	}

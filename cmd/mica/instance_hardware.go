@@ -3,11 +3,14 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 func hardwareCommand() *cobra.Command {
@@ -19,45 +22,37 @@ func hardwareCommand() *cobra.Command {
 		Example: "  mica hardware desktop virtio\n  mica hardware desktop --boot cdrom",
 	})
 	c.Flags().StringVar(&boot, "boot", "", "`device` that the firmware tries first: disk or cdrom")
-	return onInstance(c, func(client *awsClient, i *instance, args []string) error {
-		var tags []string
-		tag := func(key, value string) {
-			at := "Tag." + strconv.Itoa(len(tags)/4+1)
-			tags = append(tags, at+".Key", key, at+".Value", value)
-		}
-		if len(args) > 0 {
-			tag(model.TagHardware, args[0])
-		}
-		if boot != "" {
-			tag(model.TagBoot, boot)
-		}
+	return onInstance(c, func(api *awsClient, i *gen.Instance, args []string) error {
+		tags := client.Tags(map[string]string{model.TagHardware: strings.Join(args, ""), model.TagBoot: boot})
 		if tags == nil {
 			return showHardware(c, i)
 		}
-		if err := client.ec2(c.Context(), "CreateTags", nil, append(tags, "ResourceId.1", i.ID)...); err != nil {
+
+		request := &gen.CreateTagsRequest{Resources: []string{*i.InstanceId}, Tags: tags}
+		if err := client.Call(c.Context(), api.Client, request); err != nil {
 			return err
 		}
-		i, err := client.findInstance(c.Context(), i.ID)
+		i, err := api.findInstance(c.Context(), *i.InstanceId)
 		if err != nil {
 			return err
 		}
-		if i.State != "stopped" {
+		if client.State(i) != "stopped" {
 			fmt.Fprintln(c.ErrOrStderr(), "The change takes effect when you stop and start the instance. A reboot is not enough.")
 		}
 		return showHardware(c, i)
 	})
 }
 
-func showHardware(cmd *cobra.Command, i *instance) error {
+func showHardware(cmd *cobra.Command, i *gen.Instance) error {
 	out := struct {
 		Hardware string `json:"hardware"`
 		Next     string `json:"hardware_at_next_start"`
 		Boot     string `json:"boot"`
-	}{Hardware: model.HardwareCompatible, Boot: cmp.Or(i.Tags.get(model.TagBoot), model.BootDisk)}
-	if i.Virtio {
+	}{Hardware: model.HardwareCompatible, Boot: cmp.Or(client.Tag(i.Tags, model.TagBoot), model.BootDisk)}
+	if ptr.Val(i.EnaSupport) {
 		out.Hardware = model.HardwareVirtio
 	}
-	out.Next = cmp.Or(i.Tags.get(model.TagHardware), out.Hardware)
+	out.Next = cmp.Or(client.Tag(i.Tags, model.TagHardware), out.Hardware)
 	if wantsJSON(cmd) {
 		return printJSON(cmd, out)
 	}

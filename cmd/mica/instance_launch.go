@@ -5,19 +5,19 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
-	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/recipe"
 )
 
 func launchCommand() *cobra.Command {
@@ -61,17 +61,14 @@ func launchCommand() *cobra.Command {
 // launch is one run of mica launch.
 type launch struct {
 	launchSpec
-	cmd    *cobra.Command
-	client *awsClient
-	image  *launchImage
-	key    *userKey
-	vpc    string // empty for the default VPC
+	cmd   *cobra.Command
+	api   *awsClient
+	image *gen.Image
+	key   *userKey
+	vpc   string // empty for the default VPC
 
 	ipv6Only bool // the subnet has no IPv4
 	hasIPv6  bool // the subnet has an IPv6 block
-
-	// undo has a function for each resource that was created, oldest first.
-	undo []func(context.Context) error
 }
 
 func runLaunch(cmd *cobra.Command, f *launchFlags, image, name string) (err error) {
@@ -84,8 +81,8 @@ func runLaunch(cmd *cobra.Command, f *launchFlags, image, name string) (err erro
 			return err
 		}
 	}
-	if l.client, err = newAWSClient(cmd); err != nil {
-		if l.client, err = startFirstCloud(cmd, err); err != nil {
+	if l.api, err = newAWSClient(cmd); err != nil {
+		if l.api, err = startFirstCloud(cmd, err); err != nil {
 			return err
 		}
 	}
@@ -94,7 +91,7 @@ func runLaunch(cmd *cobra.Command, f *launchFlags, image, name string) (err erro
 	}
 	i, err := l.create(cmd.Context())
 	if err != nil {
-		return errors.Join(err, l.cleanUp())
+		return err
 	}
 	return l.report(i, f.sshKey != "")
 }
@@ -102,20 +99,18 @@ func runLaunch(cmd *cobra.Command, f *launchFlags, image, name string) (err erro
 // prepare makes the checks and choices that precede the launch. The image comes late, because it may need a download.
 func (l *launch) prepare(ctx context.Context, image string) (err error) {
 	if l.name != "" {
-		if err := l.checkName(ctx, nil); err != nil {
+		if err := recipe.CheckName(ctx, l.api.Client, l.name, nil); err != nil {
 			return err
 		}
 	}
 	if l.subnet != "" {
-		var out struct {
-			VPC      string `xml:"subnetSet>item>vpcId"`
-			IPv6Only bool   `xml:"subnetSet>item>ipv6Native"`
-			IPv6     string `xml:"subnetSet>item>ipv6CidrBlockAssociationSet>item>ipv6CidrBlock"`
-		}
-		if err := l.client.ec2(ctx, "DescribeSubnets", &out, "SubnetId.1", l.subnet); err != nil {
+		out, err := client.Do(ctx, l.api.Client, &gen.DescribeSubnetsRequest{SubnetIds: []string{l.subnet}})
+		if err != nil {
 			return err
 		}
-		l.vpc, l.ipv6Only, l.hasIPv6 = out.VPC, out.IPv6Only, out.IPv6 != ""
+		for _, s := range out.Subnets {
+			l.vpc, l.ipv6Only, l.hasIPv6 = *s.VpcId, ptr.Val(s.Ipv6Native), len(s.Ipv6CidrBlockAssociationSet) > 0
+		}
 	}
 	if err := l.findLAN(ctx); err != nil {
 		return err
@@ -127,33 +122,22 @@ func (l *launch) prepare(ctx context.Context, image string) (err error) {
 		return err
 	}
 	if l.instanceType == "" {
-		if l.instanceType, err = l.client.typeOfSize(ctx, l.cpus, l.memoryMiB, l.image.Arch, l.image.BootMode); err != nil {
+		arch, bootMode := ptr.Val(l.image.Architecture), ptr.Val(l.image.BootMode)
+		if l.instanceType, err = l.api.typeOfSize(ctx, l.cpus, l.memoryMiB, arch, bootMode); err != nil {
 			return err
 		}
 	}
 	if l.name == "" {
-		l.name, err = l.client.unusedName(ctx, nameStem(l.image.Name))
-	}
-	return err
-}
-
-// checkName fails if another instance has the name. Of two concurrent launches with one name, the later launch fails
-// when it checks again with its own instance.
-func (l *launch) checkName(ctx context.Context, own *instance) error {
-	found, err := l.client.instances(ctx, namedFilter(l.name)...)
-	for _, other := range found {
-		if own == nil || other.ID != own.ID && !other.Launched.After(own.Launched) {
-			return fmt.Errorf("the name %q is in use by %s, which is %s; choose another name", l.name, other.ID, other.State)
-		}
+		l.name, err = l.api.unusedName(ctx, nameStem(ptr.Val(l.image.Name)))
 	}
 	return err
 }
 
 // unusedName returns stem, or else the first of stem-2, stem-3 and so on that no instance has.
 func (c *awsClient) unusedName(ctx context.Context, stem string) (string, error) {
-	all, err := c.instances(ctx, liveStates...)
+	all, err := c.Instances(ctx, client.Live())
 	name := stem
-	for n := 2; slices.ContainsFunc(all, func(i *instance) bool { return i.name() == name }); n++ {
+	for n := 2; slices.ContainsFunc(all, func(i *gen.Instance) bool { return client.Name(i) == name }); n++ {
 		name = fmt.Sprintf("%s-%d", stem, n)
 	}
 	return name, err
@@ -168,190 +152,77 @@ func nameStem(text string) string {
 }
 
 // create creates the resources and waits for the instance.
-func (l *launch) create(ctx context.Context) (*instance, error) {
-	fmt.Fprintf(l.cmd.ErrOrStderr(), "Launching %s from %s as %s...\n", l.name, printable(l.image.Name), l.instanceType)
-	// Ctrl-C does not interrupt these calls, because their responses say what has to be removed.
-	calls, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
-	defer cancel()
-	if err := l.chooseLANSubnet(calls); err != nil {
+func (l *launch) create(ctx context.Context) (*gen.Instance, error) {
+	fmt.Fprintf(l.cmd.ErrOrStderr(), "Launching %s from %s as %s...\n",
+		l.name, printable(ptr.Val(l.image.Name)), l.instanceType)
+	if err := l.chooseLANSubnet(ctx); err != nil {
 		return nil, err
 	}
-	keyName, group, err := l.createAccess(calls)
+
+	all, err := recipe.Launch(ctx, l.api.Client, l.options(), progressOf(l.cmd))
 	if err != nil {
 		return nil, err
 	}
-	if ctx.Err() != nil {
-		return nil, context.Cause(ctx)
-	}
-	i, err := l.runInstance(calls, keyName, group)
-	if err != nil {
-		return nil, err
-	}
-	if err := l.checkName(ctx, i); err != nil {
-		return nil, err
-	}
-	fmt.Fprintf(l.cmd.ErrOrStderr(), "Waiting for %s to start...\n", i.ID)
-	return l.client.awaitInstance(ctx, i, "running", "pending")
+	return all[0], nil
 }
 
-// createAccess returns the instance's key pair and security group. An instance that is only on a LAN has no use for either.
-func (l *launch) createAccess(ctx context.Context) (keyName, group string, err error) {
-	if l.lan.only {
-		return "", "", nil
-	}
-	if keyName, err = l.importKey(ctx); err != nil {
-		return "", "", fmt.Errorf("cannot import your SSH key: %w", err)
-	}
-	if group, err = l.createGroup(ctx); err != nil {
-		return "", "", fmt.Errorf("cannot create the instance's security group: %w", err)
-	}
-	return keyName, group, nil
+// progressOf returns a function that prints progress on a command's standard error.
+func progressOf(cmd *cobra.Command) func(string) {
+	return func(step string) { fmt.Fprintln(cmd.ErrOrStderr(), step) }
 }
 
-// importKey returns the name of the key pair with the user's key, and imports the key if necessary.
-func (l *launch) importKey(ctx context.Context) (string, error) {
-	name := l.key.pairName()
-	var out struct {
-		Keys []string `xml:"keySet>item>publicKey"`
-	}
-	// A user who may not describe key pairs may still be allowed to import one.
-	_ = l.client.ec2(ctx, "DescribeKeyPairs", &out, "KeyName.1", name, "IncludePublicKey", "true")
-	if len(out.Keys) > 0 {
-		if !strings.HasPrefix(out.Keys[0], l.key.text()) {
-			return "", fmt.Errorf("the key pair %s contains another key than %s; delete the key pair", name, l.key.file)
-		}
-		return name, nil
-	}
-	err := l.client.ec2(ctx, "ImportKeyPair", nil, "KeyName", name, "PublicKeyMaterial", base64.StdEncoding.EncodeToString([]byte(l.key.text())))
-	if apierr.Is(err, "InvalidKeyPair.Duplicate") {
-		return name, nil
-	}
-	if err == nil {
-		fmt.Fprintf(l.cmd.ErrOrStderr(), "Imported the public key of %s as the key pair %s.\n", l.key.file, name)
-		l.deleteOnFailure("key pair", "DeleteKeyPair", "KeyName", name)
-	}
-	return name, err
-}
-
-func (l *launch) createGroup(ctx context.Context) (string, error) {
-	var out struct {
-		ID    string `xml:"groupId"`
-		Found string `xml:"securityGroupInfo>item>groupId"`
-	}
-	name := "launch-" + nameStem(l.name) + "-" + strings.ToLower(rand.Text()[:6])
-	err := l.client.ec2(ctx, "CreateSecurityGroup", &out, "GroupName", name, "GroupDescription", launchGroupDescription, "VpcId", l.vpc)
-	if apierr.Is(err, "InvalidGroup.Duplicate") { // the name is random, so an earlier try succeeded and its response was lost
-		if l.client.ec2(ctx, "DescribeSecurityGroups", &out, "Filter.1.Name", "group-name", "Filter.1.Value.1", name) == nil && out.Found != "" {
-			out.ID, err = out.Found, nil
-		}
-	}
-	if err != nil {
-		return "", err
-	}
-	l.deleteOnFailure("security group", "DeleteSecurityGroup", "GroupId", out.ID)
-	if len(l.ports) == 0 {
-		return out.ID, nil
-	}
-	params := append(l.openRules(), "GroupId", out.ID)
-	if err := l.client.ec2(ctx, "AuthorizeSecurityGroupIngress", nil, params...); !apierr.Is(err, "InvalidPermission.Duplicate") {
-		return out.ID, err
-	}
-	return out.ID, nil // an earlier try added the rules
-}
-
-// openRules returns the parameters that open the launch's ports to all addresses of each family that the subnet has.
-func (l *launch) openRules() (params []string) {
-	rules := 0
-	add := func(protocol string, from, to int, source, anywhere string) {
-		rules++
-		rule := fmt.Sprintf("IpPermissions.%d.", rules)
-		params = append(params, rule+"IpProtocol", protocol, rule+"FromPort", strconv.Itoa(from), rule+"ToPort", strconv.Itoa(to), rule+source, anywhere)
-	}
-	for _, p := range l.ports {
-		if !l.ipv6Only {
-			add(p.protocol, p.from, p.to, "IpRanges.1.CidrIp", "0.0.0.0/0")
-		}
-		if l.hasIPv6 {
-			add(strings.Replace(p.protocol, "icmp", "icmpv6", 1), p.from, p.to, "Ipv6Ranges.1.CidrIpv6", "::/0")
-		}
-	}
-	return params
-}
-
-func (l *launch) runInstance(ctx context.Context, keyName, group string) (*instance, error) {
-	params := []string{
-		"ImageId", l.image.ID, "InstanceType", l.instanceType, "MinCount", "1", "MaxCount", "1", "ClientToken", rand.Text(),
-		"KeyName", keyName, "UserData", base64.StdEncoding.EncodeToString(l.userData),
-		"TagSpecification.1.ResourceType", "instance",
-	}
-	params = append(params, l.networkParams(group)...)
+func (l *launch) options() recipe.LaunchOptions {
 	tags := l.autoStop.Clone()
 	tags["Name"], tags[model.TagDevices] = l.name, strings.Join(l.devices, ",")
-	params = append(params, tagParams("TagSpecification.1.Tag.", tags)...)
+	request := &gen.RunInstancesRequest{
+		ImageId: l.image.ImageId, InstanceType: &l.instanceType, MinCount: new(int64(1)), MaxCount: new(int64(1)),
+		UserData:          ptr.NonZero(base64.StdEncoding.EncodeToString(l.userData)),
+		TagSpecifications: client.TagSpecs("instance", tags),
+	}
+	l.addNetwork(request)
 	if l.diskGiB > 0 {
-		params = append(params, "BlockDeviceMapping.1.DeviceName", l.image.RootDevice, "BlockDeviceMapping.1.Ebs.VolumeSize", strconv.Itoa(l.diskGiB))
+		root := &gen.EbsBlockDevice{VolumeSize: new(int64(l.diskGiB))}
+		request.BlockDeviceMappings = []*gen.BlockDeviceMapping{{DeviceName: l.image.RootDeviceName, Ebs: root}}
 	}
-	var out struct {
-		Instance instance `xml:"instancesSet>item"`
-	}
-	if err := l.client.ec2(ctx, "RunInstances", &out, params...); err != nil {
-		if _, refused := errors.AsType[*apierr.Error](err); !refused {
-			return nil, fmt.Errorf("%w; the instance may have been created, so check `mica ls`", err)
-		}
-		return nil, fmt.Errorf("cannot launch %s: %w", l.name, err)
-	}
-	l.undo = append(l.undo, func(ctx context.Context) error { return l.client.terminate(ctx, &out.Instance) })
-	return &out.Instance, nil
-}
 
-func (l *launch) deleteOnFailure(kind, action, param, id string) {
-	l.undo = append(l.undo, func(ctx context.Context) error {
-		if err := l.client.ec2(ctx, action, nil, param, id); err != nil {
-			return fmt.Errorf("%s %s was not removed: %w", kind, id, err)
+	o := recipe.LaunchOptions{Request: request, UniqueName: l.name, Wait: true}
+	if !l.lan.only { // an instance that is only on a LAN has no use for a key pair or a security group
+		request.KeyName, o.Key = new(l.key.pairName()), &recipe.LaunchKey{Text: l.key.text(), Source: l.key.file}
+		o.Group = &recipe.LaunchGroup{
+			Name:        "launch-" + nameStem(l.name) + "-" + strings.ToLower(rand.Text()[:6]),
+			Description: launchGroupDescription,
+			VPC:         l.vpc, Ports: l.ports, IPv4: !l.ipv6Only, IPv6: l.hasIPv6,
 		}
-		return nil
-	})
-}
-
-// cleanUp removes what the launch created, also after Ctrl-C.
-func (l *launch) cleanUp() (err error) {
-	if len(l.undo) > 0 {
-		fmt.Fprintln(l.cmd.ErrOrStderr(), "The launch failed. Removing what it created...")
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(l.cmd.Context()), 3*time.Minute)
-	defer cancel()
-	for _, undo := range slices.Backward(l.undo) {
-		err = errors.Join(err, undo(ctx))
-	}
-	return err
+	return o
 }
 
 // report prints the result, which ends with the command to log in. ownKey says that the user chose the key file.
-func (l *launch) report(i *instance, ownKey bool) error {
+func (l *launch) report(i *gen.Instance, ownKey bool) error {
 	if wantsJSON(l.cmd) {
-		return printJSON(l.cmd, i.listed())
+		return printJSON(l.cmd, listInstance(i))
 	}
 	out := l.cmd.OutOrStdout()
 	if l.reportLAN(i); l.lan.only {
 		return nil
 	}
-	fmt.Fprintf(out, "%s is running at %s.\n", i.label(), cmp.Or(i.PublicIP, i.PrivateIP, i.IPv6))
-	if l.image.isoSnapshot() != "" {
+	fmt.Fprintf(out, "%s is running at %s.\n", client.Label(i), mainAddress(i))
+	if isoSnapshot(l.image) != "" {
 		fmt.Fprintln(out, "It boots from the CD. Install the system on the instance's Screen tab in the web console.")
 		fmt.Fprintf(out, "Afterwards, remove the CD with:\n  %s\n", commandLine(l.cmd, "mica", "cd", "eject", l.name))
 		return nil
 	}
-	if l.image.Platform == platformWindows {
+	if ptr.Val(l.image.Platform) == platformWindows {
 		l.reportWindows(i)
 		return nil
 	}
-	if !slices.ContainsFunc(l.ports, portRange.allowsSSH) {
+	if !slices.ContainsFunc(l.ports, allowsSSH) {
 		fmt.Fprintln(out, "Port 22 is closed, because --open does not list it. After you open it in the security group, log in with:")
 	} else {
 		fmt.Fprintln(out, "Log in with:")
 	}
 	login := []string{"mica", "ssh", l.name}
-	if ownKey && identityFor(i.KeyName) == "" {
+	if ownKey && identityFor(ptr.Val(i.KeyName)) == "" {
 		login = append(login, "-i", l.key.file)
 	}
 	if sudoUser() != nil {

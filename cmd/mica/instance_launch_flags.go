@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/client/recipe"
 )
 
 // launchFlags are the flags of mica launch, as the user typed them.
@@ -38,7 +39,7 @@ type launchSpec struct {
 	cpus, memoryMiB int
 	diskGiB         int      // 0 is the image's default
 	devices         []string // granted host devices
-	ports           []portRange
+	ports           []recipe.Ports
 	userData        []byte
 	subnet          string
 	lan             launchLAN
@@ -99,27 +100,21 @@ func parseDiskGiB(text string) (int, error) {
 	return (size + 1023) >> 10, err
 }
 
-// portRange is an ingress rule. For ICMP, both ports are -1.
-type portRange struct {
-	protocol string
-	from, to int
-}
-
 var portPattern = regexp.MustCompile(`^(\d{1,5})(?:\s*-\s*(\d{1,5}))?(?:/(tcp|udp))?$`)
 
 // parsePorts reads a list such as 22,53/udp,8000-8010,icmp, or the word none.
-func parsePorts(list string) (ports []portRange, err error) {
+func parsePorts(list string) (ports []recipe.Ports, err error) {
 	for item := range strings.SplitSeq(strings.ToLower(list), ",") {
 		if item = strings.TrimSpace(item); item == "" || item == "none" {
 			continue
 		}
-		p := portRange{"icmp", -1, -1}
+		p := recipe.Ports{Protocol: "icmp", From: -1, To: -1}
 		if m := portPattern.FindStringSubmatch(item); m != nil {
-			p.protocol = cmp.Or(m[3], "tcp")
-			p.from, _ = strconv.Atoi(m[1]) // the pattern allows only numbers
-			p.to, _ = strconv.Atoi(cmp.Or(m[2], m[1]))
+			p.Protocol = cmp.Or(m[3], "tcp")
+			p.From, _ = strconv.ParseInt(m[1], 10, 64) // the pattern allows only numbers
+			p.To, _ = strconv.ParseInt(cmp.Or(m[2], m[1]), 10, 64)
 		}
-		if item != "icmp" && (p.from < 1 || p.to < p.from || p.to > 65535) {
+		if item != "icmp" && (p.From < 1 || p.To < p.From || p.To > 65535) {
 			return nil, fmt.Errorf("%q is not a port or a range from 1 to 65535, such as 80, 53/udp or 8000-8010", item)
 		}
 		if !slices.Contains(ports, p) {
@@ -129,7 +124,7 @@ func parsePorts(list string) (ports []portRange, err error) {
 	return ports, nil
 }
 
-func (p portRange) allowsSSH() bool { return p.protocol == "tcp" && p.from <= 22 && 22 <= p.to }
+func allowsSSH(p recipe.Ports) bool { return p.Protocol == "tcp" && p.From <= 22 && 22 <= p.To }
 
 // normalizeUserData removes the BOM and the CRLF line ends of a script or cloud-config, which would not run with them.
 // Other formats, such as gzip, are not changed.

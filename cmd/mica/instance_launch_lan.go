@@ -7,10 +7,13 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/recipe"
 )
 
 // launchLAN is the part of a launch that puts the instance on a LAN.
@@ -33,21 +36,11 @@ func (f *launchFlags) parseLAN(changed func(flag string) bool) (launchLAN, error
 	return l, nil
 }
 
-func (l launchLAN) deviceIndex() int {
+func (l launchLAN) deviceIndex() int64 {
 	if l.only {
 		return 0
 	}
 	return 1
-}
-
-// lanSubnet is the part of DescribeSubnets' response that a launch on a LAN uses.
-type lanSubnet struct {
-	ID      string       `xml:"subnetId"`
-	Zone    string       `xml:"availabilityZone"`
-	CIDR    netip.Prefix `xml:"cidrBlock"`
-	Outpost string       `xml:"outpostArn"`
-	Index   *int         `xml:"enableLniAtDeviceIndex"`
-	Free    int          `xml:"availableIpAddressCount"`
 }
 
 // findLAN looks up the LAN's Outpost, before anything is downloaded or created.
@@ -55,24 +48,20 @@ func (l *launch) findLAN(ctx context.Context) error {
 	if l.lan.name == "" {
 		return nil
 	}
-	var out struct {
-		LANs []struct {
-			ARN  string `xml:"outpostArn"`
-			Tags tagSet `xml:"tagSet>item"`
-		} `xml:"localGatewaySet>item"`
-	}
-	if err := l.client.ec2(ctx, "DescribeLocalGateways", &out); err != nil {
+	out, err := client.Do(ctx, l.api.Client, &gen.DescribeLocalGatewaysRequest{})
+	if err != nil {
 		return err
 	}
 	var names []string
-	for _, lan := range out.LANs {
-		if names = append(names, lan.Tags.get("Name")); lan.Tags.get("Name") == l.lan.name {
-			l.lan.arn = lan.ARN
+	for _, lan := range out.LocalGateways {
+		if names = append(names, client.Tag(lan.Tags, "Name")); client.Tag(lan.Tags, "Name") == l.lan.name {
+			l.lan.arn = *lan.OutpostArn
 			return nil
 		}
 	}
 	if len(names) == 0 {
-		return fmt.Errorf("your account has no LAN in %s; the operator can add one with `mica lan add`, or grant one with `mica lan grant`", l.client.region)
+		return fmt.Errorf("your account has no LAN in %s; "+
+			"the operator can add one with `mica lan add`, or grant one with `mica lan grant`", l.api.Region)
 	}
 	slices.Sort(names)
 	return fmt.Errorf("your account has no LAN named %q; its LANs are %s", l.lan.name, strings.Join(names, ", "))
@@ -95,67 +84,50 @@ func (l *launch) chooseLANSubnet(ctx context.Context) (err error) {
 }
 
 func (l *launch) tryLANSubnet(ctx context.Context) error {
-	var vpc struct {
-		ID     string         `xml:"vpcSet>item>vpcId"`
-		Blocks []netip.Prefix `xml:"vpcSet>item>cidrBlockAssociationSet>item>cidrBlock"`
-	}
-	query := []string{"VpcId.1", l.vpc}
-	if l.vpc == "" {
-		query = []string{"Filter.1.Name", "is-default", "Filter.1.Value.1", "true"}
-	}
-	if err := l.client.ec2(ctx, "DescribeVpcs", &vpc, query...); err != nil {
-		return err
-	}
-	if vpc.ID == "" {
-		return errors.New("the account has no default VPC; name a subnet with --subnet")
-	}
-	var out struct {
-		Subnets []lanSubnet `xml:"subnetSet>item"`
-	}
-	if err := l.client.ec2(ctx, "DescribeSubnets", &out, "Filter.1.Name", "vpc-id", "Filter.1.Value.1", vpc.ID); err != nil {
-		return err
-	}
-	var zone string
-	var used []netip.Prefix
-	for _, s := range out.Subnets {
-		if used = append(used, s.CIDR); s.ID == l.subnet {
-			zone = s.Zone
-		}
-	}
-	for _, s := range out.Subnets {
-		if s.Outpost == l.lan.arn && s.Index != nil && *s.Index == l.lan.deviceIndex() && s.Free > 0 && (zone == "" || s.Zone == zone) {
-			l.lan.subnet = s.ID
-			return nil
-		}
-	}
-	block, found := lastFreeBlock(vpc.Blocks, used)
-	if !found {
-		return fmt.Errorf("%s has no free address range for another subnet; associate another CIDR block with it", vpc.ID)
-	}
-	return l.createLANSubnet(ctx, vpc.ID, zone, block)
-}
-
-// createLANSubnet creates a subnet that later launches use too, so it is kept if this launch fails.
-func (l *launch) createLANSubnet(ctx context.Context, vpc, zone string, block netip.Prefix) error {
-	var out struct {
-		ID string `xml:"subnet>subnetId"`
-	}
-	name := "lan-" + l.lan.name
-	if l.lan.only {
-		name += "-only"
-	}
-	err := l.client.ec2(ctx, "CreateSubnet", &out, "VpcId", vpc, "CidrBlock", block.String(), "AvailabilityZone", zone, "OutpostArn", l.lan.arn,
-		"TagSpecification.1.ResourceType", "subnet", "TagSpecification.1.Tag.1.Key", "Name", "TagSpecification.1.Tag.1.Value", name)
+	vpc, err := l.api.findVPC(ctx, l.vpc, "name a subnet with --subnet")
 	if err != nil {
 		return err
 	}
-	if err := l.client.ec2(ctx, "ModifySubnetAttribute", nil, "SubnetId", out.ID, "EnableLniAtDeviceIndex", strconv.Itoa(l.lan.deviceIndex())); err != nil {
-		l.deleteOnFailure("subnet", "DeleteSubnet", "SubnetId", out.ID)
+	subnets, err := l.api.subnets(ctx, "vpc-id", *vpc.VpcId)
+	if err != nil {
 		return err
 	}
-	fmt.Fprintf(l.cmd.ErrOrStderr(), "Created the subnet %s (%s) for instances on the LAN %s.\n", name, out.ID, l.lan.name)
-	l.lan.subnet = out.ID
-	return nil
+
+	var zone string
+	var used []netip.Prefix
+	for _, s := range subnets {
+		block, _ := netip.ParsePrefix(ptr.Val(s.CidrBlock)) // an IPv6-only subnet has none
+		if used = append(used, block); *s.SubnetId == l.subnet {
+			zone = *s.AvailabilityZone
+		}
+	}
+	for _, s := range subnets {
+		if ptr.Val(s.OutpostArn) == l.lan.arn && ptr.Or(s.EnableLniAtDeviceIndex, -1) == l.lan.deviceIndex() &&
+			ptr.Val(s.AvailableIpAddressCount) > 0 && (zone == "" || *s.AvailabilityZone == zone) {
+			l.lan.subnet = *s.SubnetId
+			return nil
+		}
+	}
+
+	block, found := lastFreeBlock(blocksOf(vpc), used)
+	if !found {
+		return fmt.Errorf("%s has no free address range for another subnet; associate another CIDR block with it",
+			*vpc.VpcId)
+	}
+	o := recipe.SubnetOptions{
+		VPC: *vpc.VpcId, Name: "lan-" + l.lan.name, Zone: zone, CIDR: block.String(),
+		Outpost: l.lan.arn, LANIndex: l.lan.deviceIndex(),
+	}
+	if l.lan.only {
+		o.Name += "-only"
+	}
+
+	// Later launches use the subnet too, so it is kept if this launch fails.
+	if l.lan.subnet, err = recipe.CreateSubnet(ctx, l.api.Client, o, nil); err == nil {
+		fmt.Fprintf(l.cmd.ErrOrStderr(), "Created the subnet %s (%s) for instances on the LAN %s.\n",
+			o.Name, l.lan.subnet, l.lan.name)
+	}
+	return err
 }
 
 // lastFreeBlock returns the highest /24, or else /28, of a VPC that no subnet uses. Users tend to allocate from the low end.
@@ -177,39 +149,36 @@ func lastFreeBlock(blocks, used []netip.Prefix) (netip.Prefix, bool) {
 	return netip.Prefix{}, false
 }
 
-// networkParams returns the parameters of RunInstances for the instance's interfaces.
-func (l *launch) networkParams(group string) []string {
+// addNetwork adds the instance's subnet or interfaces to a request.
+func (l *launch) addNetwork(request *gen.RunInstancesRequest) {
 	if l.lan.name == "" {
-		return []string{"SecurityGroupId.1", group, "SubnetId", l.subnet}
+		request.SubnetId = ptr.NonZero(l.subnet)
+		return
 	}
-	params := []string{"NetworkInterface.1.DeviceIndex", strconv.Itoa(l.lan.deviceIndex()), "NetworkInterface.1.SubnetId", l.lan.subnet}
-	if l.lan.only {
-		return params
+	all := []*gen.InstanceNetworkInterfaceSpecification{
+		{DeviceIndex: new(l.lan.deviceIndex()), SubnetId: &l.lan.subnet},
+		{DeviceIndex: new(int64(0)), SubnetId: ptr.NonZero(l.subnet)},
 	}
-	return append(params, "NetworkInterface.2.DeviceIndex", "0", "NetworkInterface.2.SubnetId", l.subnet, "NetworkInterface.2.SecurityGroupId.1", group)
+	if request.NetworkInterfaces = all; l.lan.only {
+		request.NetworkInterfaces = all[:1]
+	}
 }
 
 // reportLAN tells the user how to find the instance on the LAN. Mica does not know the address that the LAN gives it.
-func (l *launch) reportLAN(i *instance) {
+func (l *launch) reportLAN(i *gen.Instance) {
 	if l.lan.name == "" {
 		return
 	}
 	out := l.cmd.OutOrStdout()
-	for _, n := range i.Interfaces {
-		if n.Subnet == l.lan.subnet && n.Index == l.lan.deviceIndex() {
-			fmt.Fprintf(out, "%s is on the LAN %s with the MAC address %s. The LAN's DHCP server gives it an address.\n", i.label(), l.lan.name, n.MAC)
+	for _, n := range i.NetworkInterfaces {
+		if *n.SubnetId == l.lan.subnet && ptr.Val(ptr.Val(n.Attachment).DeviceIndex) == l.lan.deviceIndex() {
+			fmt.Fprintf(out, "%s is on the LAN %s with the MAC address %s. The LAN's DHCP server gives it an "+
+				"address.\n",
+				client.Label(i), l.lan.name, *n.MacAddress)
 		}
 	}
 	fmt.Fprintln(out, "Security groups do not apply on the LAN, so all of the instance's ports are open there.")
 	if l.lan.only {
 		fmt.Fprintf(out, "Open its serial console with:\n  %s\n", commandLine(l.cmd, "mica", "console", l.name))
 	}
-}
-
-// vpcAddress returns the instance's private address, or "" if its only interface is on a LAN, where that address is unused.
-func (i *instance) vpcAddress() string {
-	if i.Outpost != "" && len(i.Interfaces) == 1 {
-		return ""
-	}
-	return i.PrivateIP
 }

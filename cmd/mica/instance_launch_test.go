@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -35,7 +34,7 @@ func TestLaunchSizes(t *testing.T) {
 
 func TestLaunchPorts(t *testing.T) {
 	got, err := parsePorts("22, 53/UDP,8000-8010,22/tcp,icmp,")
-	if want := []portRange{{"tcp", 22, 22}, {"udp", 53, 53}, {"tcp", 8000, 8010}, {"icmp", -1, -1}}; err != nil || !slices.Equal(got, want) {
+	if want := "[{tcp 22 22} {udp 53 53} {tcp 8000 8010} {icmp -1 -1}]"; err != nil || fmt.Sprint(got) != want {
 		t.Errorf("got %v, %v; want %v", got, err, want)
 	}
 	for _, bad := range []string{"0", "65536", "90-80", "http", "22/sctp", "-1"} {
@@ -244,19 +243,4 @@ func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	r.SetErr(new(bytes.Buffer))
 	r.SetArgs(args)
 	return r.ExecuteContext(t.Context())
-}
-
-func TestOpenRulesCoverBothFamilies(t *testing.T) {
-	var l launch
-	var err error
-	if l.ports, err = parsePorts("icmp"); err != nil {
-		t.Fatal(err)
-	}
-	for want, subnet := range map[string][2]bool{"icmp 0.0.0.0/0": {}, "icmp 0.0.0.0/0 icmpv6 ::/0": {true, false}, "icmpv6 ::/0": {true, true}} {
-		l.hasIPv6, l.ipv6Only = subnet[0], subnet[1]
-		got := slices.DeleteFunc(l.openRules(), func(p string) bool { return strings.HasPrefix(p, "IpPermissions") || p == "-1" })
-		if strings.Join(got, " ") != want {
-			t.Errorf("got %q, want %s", got, want)
-		}
-	}
 }

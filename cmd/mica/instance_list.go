@@ -13,6 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // listedInstance is an instance in the output of --json.
@@ -32,11 +35,18 @@ type listedInstance struct {
 	Launched  time.Time `json:"launched"`
 }
 
-func (i *instance) listed() listedInstance {
-	return listedInstance{
-		Name: i.name(), ID: i.ID, State: i.State, Reason: i.StateReason, Type: i.Type, Image: i.Image,
-		PublicIP: i.PublicIP, PrivateIP: i.vpcAddress(), IPv6: i.IPv6, Zone: i.Zone, Launched: i.Launched,
+func listInstance(i *gen.Instance) listedInstance {
+	row := listedInstance{
+		Name: client.Name(i), ID: *i.InstanceId, Type: ptr.Val(i.InstanceType), Image: ptr.Val(i.ImageId),
+		State: client.State(i), Reason: ptr.Val(ptr.Val(i.StateReason).Message),
+		Zone: ptr.Val(ptr.Val(i.Placement).AvailabilityZone), Launched: ptr.Val(i.LaunchTime),
+		PublicIP: ptr.Val(i.PublicIpAddress), IPv6: ptr.Val(i.Ipv6Address),
 	}
+	// An instance that is only on a LAN does not use its private address.
+	if ptr.Val(i.OutpostArn) == "" || len(i.NetworkInterfaces) != 1 {
+		row.PrivateIP = ptr.Val(i.PrivateIpAddress)
+	}
+	return row
 }
 
 func lsCommand() *cobra.Command {
@@ -57,19 +67,19 @@ func listInstances(cmd *cobra.Command, all bool) error {
 	if err != nil {
 		return err
 	}
-	filter := slices.Concat(liveStates, []string{"Filter.1.Value.5", "shutting-down"})
-	if all {
-		filter = nil
+	filters := []*gen.Filter{client.Live()}
+	if filters[0].Values = append(filters[0].Values, "shutting-down"); all {
+		filters = nil
 	}
-	found, err := c.instances(cmd.Context(), filter...)
+	found, err := c.Instances(cmd.Context(), filters...)
 	if err != nil {
 		return err
 	}
 	var rows []listedInstance
 	impaired, hosts := c.impairedInstances(cmd.Context()), hostsOfInstances(cmd)
 	for _, i := range found {
-		row := i.listed()
-		row.Impaired, row.Host = impaired[i.ID], hosts[i.ID]
+		row := listInstance(i)
+		row.Impaired, row.Host = impaired[row.ID], hosts[row.ID]
 		rows = append(rows, row)
 	}
 	slices.SortFunc(rows, func(a, b listedInstance) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
@@ -77,7 +87,8 @@ func listInstances(cmd *cobra.Command, all bool) error {
 	case wantsJSON(cmd):
 		return printList(cmd, rows)
 	case len(rows) == 0:
-		fmt.Fprintf(cmd.ErrOrStderr(), "You have no instances in %s. Create one with `mica launch debian/12 NAME`.\n", c.region)
+		fmt.Fprintf(cmd.ErrOrStderr(), "You have no instances in %s. Create one with `mica launch debian/12 NAME`.\n",
+			c.Region)
 	default:
 		printInstances(cmd, rows)
 	}
@@ -86,18 +97,12 @@ func listInstances(cmd *cobra.Command, all bool) error {
 
 // impairedInstances returns the running instances whose guest or host does not work. A user who may not ask gets none.
 func (c *awsClient) impairedInstances(ctx context.Context) map[string]bool {
-	var out struct {
-		Statuses []struct {
-			ID       string `xml:"instanceId"`
-			Instance string `xml:"instanceStatus>status"`
-			System   string `xml:"systemStatus>status"`
-		} `xml:"instanceStatusSet>item"`
-	}
-	_ = c.ec2(ctx, "DescribeInstanceStatus", &out)
+	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceStatusRequest{})
+	fails := func(check *gen.InstanceStatusSummary) bool { return ptr.Val(ptr.Val(check).Status) == "impaired" }
 
 	impaired := map[string]bool{}
-	for _, s := range out.Statuses {
-		impaired[s.ID] = s.Instance == "impaired" || s.System == "impaired"
+	for _, s := range out.InstanceStatuses {
+		impaired[*s.InstanceId] = fails(s.InstanceStatus) || fails(s.SystemStatus)
 	}
 	return impaired
 }

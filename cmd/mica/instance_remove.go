@@ -11,7 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // A security group with one of these descriptions was created for one launch, and is deleted with its last instance.
@@ -19,12 +22,6 @@ const (
 	launchGroupDescription  = "Created by mica launch"
 	consoleGroupDescription = "Created by the launch form"
 )
-
-type launchGroup struct {
-	ID          string `xml:"groupId"`
-	Name        string `xml:"groupName"`
-	Description string `xml:"groupDescription"`
-}
 
 func rmCommand() *cobra.Command {
 	var yes bool
@@ -60,11 +57,11 @@ func removeInstances(cmd *cobra.Command, names []string, yes bool) error {
 	if !yes && term.IsTerminal(int(os.Stdin.Fd())) && !confirmRemoval(cmd) {
 		return errors.New("nothing was deleted")
 	}
-	err = eachInstance(all, func(i *instance) error {
-		if err := c.terminate(ctx, i); err != nil {
+	err = eachInstance(all, func(i *gen.Instance) error {
+		if err := c.Terminate(ctx, i); err != nil {
 			return err
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", i.label())
+		fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", client.Label(i))
 		return nil
 	})
 	for _, g := range groups {
@@ -85,21 +82,21 @@ func confirmRemoval(cmd *cobra.Command) bool {
 	}
 }
 
-func (c *awsClient) describeRemoval(w io.Writer, all []*instance, groups []launchGroup) {
-	fmt.Fprintf(w, "This permanently deletes, in %s at %s:\n", c.region, c.endpoint)
+func (c *awsClient) describeRemoval(w io.Writer, all []*gen.Instance, groups []*gen.SecurityGroup) {
+	fmt.Fprintf(w, "This permanently deletes, in %s at %s:\n", c.Region, c.endpoint)
 	var kept []string
 	for _, i := range all {
-		fmt.Fprintf(w, "  instance %s\n", i.label())
-		for _, d := range i.Disks {
-			if d.Deleted {
-				fmt.Fprintf(w, "  volume %s and its data\n", d.Volume)
+		fmt.Fprintf(w, "  instance %s\n", client.Label(i))
+		for _, d := range i.BlockDeviceMappings {
+			if ptr.Val(d.Ebs.DeleteOnTermination) {
+				fmt.Fprintf(w, "  volume %s and its data\n", *d.Ebs.VolumeId)
 			} else {
-				kept = append(kept, d.Volume)
+				kept = append(kept, *d.Ebs.VolumeId)
 			}
 		}
 	}
 	for _, g := range groups {
-		fmt.Fprintf(w, "  security group %s (%s), unless something else uses it\n", g.Name, g.ID)
+		fmt.Fprintf(w, "  security group %s (%s), unless something else uses it\n", *g.GroupName, *g.GroupId)
 	}
 	for _, volume := range kept {
 		fmt.Fprintf(w, "Volume %s is detached and kept.\n", volume)
@@ -107,24 +104,23 @@ func (c *awsClient) describeRemoval(w io.Writer, all []*instance, groups []launc
 }
 
 // launchGroups returns the instances' security groups that were created for a launch, and that no launch template uses.
-func (c *awsClient) launchGroups(ctx context.Context, all []*instance) ([]launchGroup, error) {
-	filter := []string{"Filter.1.Name", "group-id"}
+func (c *awsClient) launchGroups(ctx context.Context, all []*gen.Instance) ([]*gen.SecurityGroup, error) {
+	filter := client.Filter("group-id")
 	for _, i := range all {
-		for _, id := range i.GroupIDs {
-			filter = append(filter, fmt.Sprintf("Filter.1.Value.%d", len(filter)/2), id)
+		for _, g := range i.SecurityGroups {
+			filter.Values = append(filter.Values, *g.GroupId)
 		}
 	}
-	if len(filter) == 2 {
+	if len(filter.Values) == 0 {
 		return nil, nil
 	}
-	var out struct {
-		Groups []launchGroup `xml:"securityGroupInfo>item"`
-	}
-	if err := c.ec2(ctx, "DescribeSecurityGroups", &out, filter...); err != nil {
+
+	out, err := client.Do(ctx, c.Client, &gen.DescribeSecurityGroupsRequest{Filters: []*gen.Filter{filter}})
+	if err != nil {
 		return nil, err
 	}
-	groups := slices.DeleteFunc(out.Groups, func(g launchGroup) bool {
-		return g.Description != launchGroupDescription && g.Description != consoleGroupDescription
+	groups := slices.DeleteFunc(out.SecurityGroups, func(g *gen.SecurityGroup) bool {
+		return ptr.Val(g.Description) != launchGroupDescription && ptr.Val(g.Description) != consoleGroupDescription
 	})
 	if len(groups) == 0 {
 		return nil, nil
@@ -133,47 +129,35 @@ func (c *awsClient) launchGroups(ctx context.Context, all []*instance) ([]launch
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(groups, func(g launchGroup) bool { return slices.Contains(used, g.ID) || slices.Contains(used, g.Name) }), nil
+	return slices.DeleteFunc(groups, func(g *gen.SecurityGroup) bool {
+		return slices.Contains(used, *g.GroupId) || slices.Contains(used, *g.GroupName)
+	}), nil
 }
 
 // templateGroups returns the IDs and names of the security groups in the default and latest versions of all launch
 // templates. EC2 does not refuse to delete these groups, but the templates would stop working.
-func (c *awsClient) templateGroups(ctx context.Context) (groups []string, err error) {
-	for token := ""; ; {
-		var page struct {
-			IDs          []string `xml:"launchTemplateVersionSet>item>launchTemplateData>securityGroupIdSet>item"`
-			Names        []string `xml:"launchTemplateVersionSet>item>launchTemplateData>securityGroupSet>item"`
-			OfInterfaces []string `xml:"launchTemplateVersionSet>item>launchTemplateData>networkInterfaceSet>item>groupSet>groupId"`
-			Next         string   `xml:"nextToken"`
+func (c *awsClient) templateGroups(ctx context.Context) ([]string, error) {
+	request := &gen.DescribeLaunchTemplateVersionsRequest{Versions: []string{"$Default", "$Latest"}}
+	return client.All(ctx, c.Client, request, func(page *gen.DescribeLaunchTemplateVersionsResult) (groups []string) {
+		for _, version := range page.LaunchTemplateVersions {
+			data := ptr.Val(version.LaunchTemplateData)
+			groups = slices.Concat(groups, data.SecurityGroupIds, data.SecurityGroups)
+			for _, n := range data.NetworkInterfaces {
+				groups = append(groups, n.Groups...)
+			}
 		}
-		if err := c.ec2(ctx, "DescribeLaunchTemplateVersions", &page,
-			"LaunchTemplateVersion.1", "$Default", "LaunchTemplateVersion.2", "$Latest", "NextToken", token); err != nil {
-			return nil, err
-		}
-		groups = slices.Concat(groups, page.IDs, page.Names, page.OfInterfaces)
-		if token = page.Next; token == "" {
-			return groups, nil
-		}
-	}
+		return groups
+	})
 }
 
-// terminate terminates an instance and waits until it has released its resources.
-func (c *awsClient) terminate(ctx context.Context, i *instance) error {
-	if err := c.ec2(ctx, "TerminateInstances", nil, "InstanceId.1", i.ID); err != nil {
-		return fmt.Errorf("cannot delete %s: %w", i.label(), err)
-	}
-	_, err := c.awaitInstance(ctx, i, "terminated", "shutting-down")
-	return err
-}
-
-func (c *awsClient) deleteUnusedGroup(cmd *cobra.Command, g launchGroup) error {
-	switch err := c.ec2(cmd.Context(), "DeleteSecurityGroup", nil, "GroupId", g.ID); {
+func (c *awsClient) deleteUnusedGroup(cmd *cobra.Command, g *gen.SecurityGroup) error {
+	switch err := client.Call(cmd.Context(), c.Client, &gen.DeleteSecurityGroupRequest{GroupId: g.GroupId}); {
 	case err == nil:
-		fmt.Fprintf(cmd.OutOrStdout(), "Deleted security group %s.\n", g.Name)
+		fmt.Fprintf(cmd.OutOrStdout(), "Deleted security group %s.\n", *g.GroupName)
 	case apierr.Is(err, "DependencyViolation"):
-		fmt.Fprintf(cmd.OutOrStdout(), "Kept security group %s, which is still in use.\n", g.Name)
+		fmt.Fprintf(cmd.OutOrStdout(), "Kept security group %s, which is still in use.\n", *g.GroupName)
 	case !apierr.Is(err, "InvalidGroup.NotFound"):
-		return fmt.Errorf("security group %s (%s) was not deleted: %w", g.Name, g.ID, err)
+		return fmt.Errorf("security group %s (%s) was not deleted: %w", *g.GroupName, *g.GroupId, err)
 	}
 	return nil
 }

@@ -7,8 +7,10 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/customtype"
+	"github.com/micacloud/mica/internal/client"
 )
 
 // plainType matches EC2's general families. It leaves out types with extras, such as bare metal, and the operator's own.
@@ -19,19 +21,23 @@ func (c *awsClient) typeOfSize(ctx context.Context, cpus, memoryMiB int, arch, b
 	if bootMode != "uefi" {
 		bootMode = "*"
 	}
-	var out struct {
-		Names []string `xml:"instanceTypeSet>item>instanceType"`
-	}
-	err := c.ec2(ctx, "DescribeInstanceTypes", &out,
-		"Filter.1.Name", "vcpu-info.default-vcpus", "Filter.1.Value.1", strconv.Itoa(cpus),
-		"Filter.2.Name", "memory-info.size-in-mib", "Filter.2.Value.1", strconv.Itoa(memoryMiB),
-		"Filter.3.Name", "processor-info.supported-architecture", "Filter.3.Value.1", arch,
-		"Filter.4.Name", "instance-storage-supported", "Filter.4.Value.1", "false",
-		"Filter.5.Name", "supported-boot-mode", "Filter.5.Value.1", bootMode)
+	out, err := client.Do(ctx, c.Client, &gen.DescribeInstanceTypesRequest{Filters: []*gen.Filter{
+		client.Filter("vcpu-info.default-vcpus", strconv.Itoa(cpus)),
+		client.Filter("memory-info.size-in-mib", strconv.Itoa(memoryMiB)),
+		client.Filter("processor-info.supported-architecture", arch),
+		client.Filter("instance-storage-supported", "false"),
+		client.Filter("supported-boot-mode", bootMode),
+	}})
 	if err != nil && !apierr.Is(err, "UnauthorizedOperation") { // a custom type needs no list
 		return "", err
 	}
-	names := slices.DeleteFunc(out.Names, func(name string) bool { return !plainType.MatchString(name) })
+
+	var names []string
+	for _, t := range out.InstanceTypes {
+		if plainType.MatchString(*t.InstanceType) {
+			names = append(names, *t.InstanceType)
+		}
+	}
 	if len(names) == 0 {
 		return customtype.Size{VCPUs: cpus, MemoryMiB: memoryMiB, Arch: arch}.Name(), nil
 	}

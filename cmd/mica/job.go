@@ -32,11 +32,11 @@ func jobCommand() *cobra.Command {
 // onJobs gives a command a client of the jobs API.
 func onJobs(c *cobra.Command, run func(cmd *cobra.Command, c *snapshotClient, args []string) error) *cobra.Command {
 	c.RunE = func(cmd *cobra.Command, args []string) error {
-		client, err := newSnapshotClient(cmd)
+		api, err := newSnapshotClient(cmd)
 		if err != nil {
 			return err
 		}
-		return run(cmd, client, args)
+		return run(cmd, api, args)
 	}
 	clientFlags(c)
 	return c
@@ -49,7 +49,7 @@ func listJobs(cmd *cobra.Command, c *snapshotClient, args []string) error {
 		if err != nil {
 			return err
 		}
-		subject = i.ID
+		subject = *i.InstanceId
 	}
 	all, err := c.ListJobs(cmd.Context(), subject)
 	if err != nil {

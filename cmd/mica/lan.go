@@ -18,6 +18,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/hostagent/host/doctor"
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 func lanCommand() *cobra.Command {
@@ -109,8 +110,8 @@ func (c *adminClient) awaitLANReports(ctx context.Context, l adminapi.LANView) a
 
 // rereadLAN reads a LAN again after a pause.
 func (c *adminClient) rereadLAN(ctx context.Context, l *adminapi.LANView, pause time.Duration) error {
-	if err := pauseFor(ctx, pause); err != nil {
-		return err
+	if !backoff.Sleep(ctx, pause) {
+		return ctx.Err()
 	}
 	var all []adminapi.LANView
 	if err := c.do(ctx, http.MethodGet, adminapi.PathLANs, nil, &all); err != nil {

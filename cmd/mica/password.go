@@ -13,7 +13,11 @@ import (
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/term"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/deploy"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
 
@@ -58,13 +62,13 @@ func showPassword(cmd *cobra.Command, name, keyFile string, wait bool) error {
 	switch {
 	case err != nil:
 		return err
-	case i.Platform != platformWindows:
-		return fmt.Errorf("%s is not a Windows instance; log in with `mica ssh`", i.label())
-	case i.KeyName == "":
-		return fmt.Errorf("%s was launched without a key pair, so it has the password of its image", i.label())
+	case ptr.Val(i.Platform) != platformWindows:
+		return fmt.Errorf("%s is not a Windows instance; log in with `mica ssh`", client.Label(i))
+	case ptr.Val(i.KeyName) == "":
+		return fmt.Errorf("%s was launched without a key pair, so it has the password of its image", client.Label(i))
 	case keyFile == "":
-		if keyFile = identityFor(i.KeyName); keyFile == "" {
-			return fmt.Errorf("specify the private key of the key pair %s with -i", printable(i.KeyName))
+		if keyFile = identityFor(ptr.Val(i.KeyName)); keyFile == "" {
+			return fmt.Errorf("specify the private key of the key pair %s with -i", printable(*i.KeyName))
 		}
 	}
 	key, err := readRSAKey(cmd, keyFile)
@@ -77,33 +81,30 @@ func showPassword(cmd *cobra.Command, name, keyFile string, wait bool) error {
 	}
 	password, err := decryptPassword(key, data)
 	if err != nil {
-		return fmt.Errorf("%s cannot decrypt the password; specify the private key of the key pair %s with -i", keyFile, printable(i.KeyName))
+		return fmt.Errorf("%s cannot decrypt the password; specify the private key of the key pair %s with -i",
+			keyFile, printable(*i.KeyName))
 	}
 	fmt.Fprintln(cmd.OutOrStdout(), printable(password))
 	return nil
 }
 
 // passwordData returns an instance's encrypted password. With wait, it polls for as long as the instance runs.
-func (c *awsClient) passwordData(cmd *cobra.Command, i *instance, wait bool) (string, error) {
+func (c *awsClient) passwordData(cmd *cobra.Command, i *gen.Instance, wait bool) (string, error) {
 	for ctx := cmd.Context(); ; {
-		var out struct {
-			Data string `xml:"passwordData"`
-		}
-		switch err := c.ec2(ctx, "GetPasswordData", &out, "InstanceId", i.ID); {
-		case err != nil || out.Data != "":
-			return out.Data, err
-		case i.State != "pending" && i.State != "running":
-			return "", fmt.Errorf("%s is %s and has not printed a password", i.label(), i.State)
+		out, err := client.Do(ctx, c.Client, &gen.GetPasswordDataRequest{InstanceId: i.InstanceId})
+		switch data := ptr.Val(out.PasswordData); {
+		case err != nil || data != "":
+			return data, err
+		case client.State(i) != "pending" && client.State(i) != "running":
+			return "", fmt.Errorf("%s is %s and has not printed a password", client.Label(i), client.State(i))
 		case !wait:
-			return "", fmt.Errorf("%s has not printed a password yet; add --wait, or check that its image runs the script from `mica password --script`", i.label())
+			return "", fmt.Errorf("%s has not printed a password yet; "+
+				"add --wait, or check that its image runs the script from `mica password --script`", client.Label(i))
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 2*time.Second) {
 			return "", ctx.Err()
-		case <-time.After(2 * time.Second):
 		}
-		var err error
-		if i, err = c.findInstance(ctx, i.ID); err != nil {
+		if i, err = c.findInstance(ctx, *i.InstanceId); err != nil {
 			return "", err
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
@@ -27,8 +28,7 @@ func newSnapshotClient(cmd *cobra.Command) (*snapshotClient, error) {
 	if err != nil {
 		return nil, err
 	}
-	progress := func(step string) { fmt.Fprintln(cmd.ErrOrStderr(), step) }
-	return &snapshotClient{instancesnapshot.Client{API: api.Client, Progress: progress}, api}, nil
+	return &snapshotClient{instancesnapshot.Client{API: api.Client, Progress: progressOf(cmd)}, api}, nil
 }
 
 func snapshotCommand() *cobra.Command {
@@ -64,7 +64,7 @@ func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait 
 	if err != nil {
 		return err
 	}
-	id, err := c.Create(cmd.Context(), i.ID, name)
+	id, err := c.Create(cmd.Context(), *i.InstanceId, name)
 	if err != nil {
 		return err
 	}
@@ -118,13 +118,13 @@ func (c *snapshotClient) listed(ctx context.Context, name string) ([]listedSnaps
 	if err != nil {
 		return nil, err
 	}
-	live, err := c.api.instances(ctx, liveStates...)
+	live, err := c.api.Instances(ctx, client.Live())
 	if err != nil {
 		return nil, err
 	}
 	names := map[string]string{}
 	for _, i := range live {
-		names[i.ID] = cmp.Or(i.name(), i.ID)
+		names[*i.InstanceId] = cmp.Or(client.Name(i), *i.InstanceId)
 	}
 	out := []listedSnapshot{}
 	for _, s := range all {
@@ -159,9 +159,9 @@ func (c *snapshotClient) instanceAndSnapshot(ctx context.Context, instance, name
 		return "", "", err
 	}
 	if name == "" {
-		return i.ID, "", nil
+		return *i.InstanceId, "", nil
 	}
-	all, err := c.listed(ctx, i.ID)
+	all, err := c.listed(ctx, *i.InstanceId)
 	if err != nil {
 		return "", "", err
 	}
@@ -169,7 +169,7 @@ func (c *snapshotClient) instanceAndSnapshot(ctx context.Context, instance, name
 	if err != nil {
 		return "", "", err
 	}
-	return i.ID, s.ID, nil
+	return *i.InstanceId, s.ID, nil
 }
 
 func snapshotsCommand() *cobra.Command {

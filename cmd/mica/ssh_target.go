@@ -14,8 +14,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -33,18 +36,18 @@ type sshTarget struct {
 // findSSHTarget looks for an instance in the caller's account. For root on a server, it then looks in all accounts and
 // regions, whatever keys the environment has, unless a flag names a cloud.
 func findSSHTarget(cmd *cobra.Command, name string, tunnel bool) (*sshTarget, error) {
-	var own *instance
+	var own *gen.Instance
 	c, err := newAWSClient(cmd)
 	if err == nil {
 		own, err = c.findInstance(cmd.Context(), name)
 	}
-	if err == nil && own.State == "pending" {
-		if own, err = c.awaitInstance(cmd.Context(), own, "running", "pending"); err != nil {
+	if err == nil && client.State(own) == "pending" {
+		if own, err = c.Await(cmd.Context(), own, "running", "pending"); err != nil {
 			return nil, err
 		}
 	}
 	if err == nil {
-		name = own.ID
+		name = *own.InstanceId
 	} else if choseCloudByFlag(cmd) {
 		return nil, err
 	}
@@ -120,37 +123,37 @@ func hasLink(ctx context.Context, namespace, link string) bool {
 	return exec.CommandContext(ctx, "ip", "-netns", namespace, "link", "show", "dev", link).Run() == nil
 }
 
-func (c *awsClient) sshTarget(cmd *cobra.Command, i *instance, tunnel bool) (*sshTarget, error) {
-	if i.State != "running" {
-		return nil, notRunning(i.ID, i.State)
+func (c *awsClient) sshTarget(cmd *cobra.Command, i *gen.Instance, tunnel bool) (*sshTarget, error) {
+	if client.State(i) != "running" {
+		return nil, notRunning(*i.InstanceId, client.State(i))
 	}
-	t := &sshTarget{id: i.ID, user: c.loginUser(cmd.Context(), i.Image), keyName: i.KeyName, started: i.Launched, address: i.PublicIP}
-	t.preferUser(i.Tags.get(model.TagLoginUser))
+	t := &sshTarget{
+		id: *i.InstanceId, user: c.loginUser(cmd.Context(), *i.ImageId), keyName: ptr.Val(i.KeyName),
+		started: ptr.Val(i.LaunchTime), address: ptr.Val(i.PublicIpAddress),
+	}
+	t.preferUser(client.Tag(i.Tags, model.TagLoginUser))
 	t.hostKeys = func(ctx context.Context) []string {
-		var out struct {
-			Output string `xml:"output"`
-		}
-		_ = c.ec2(ctx, "GetConsoleOutput", &out, "InstanceId", i.ID, "Latest", "true")
-		text, _ := base64.StdEncoding.DecodeString(out.Output)
+		out, _ := client.Do(ctx, c.Client, &gen.GetConsoleOutputRequest{InstanceId: i.InstanceId, Latest: new(true)})
+		text, _ := base64.StdEncoding.DecodeString(ptr.Val(out.Output))
 		return adminapi.HostKeysOn(text)
 	}
 	if t.address != "" && !tunnel {
 		return t, nil
 	}
-	if i.ipv6Only() {
+	if isIPv6Only(i) {
 		if tunnel {
-			return nil, noIPv6Tunnel(i.label())
+			return nil, noIPv6Tunnel(client.Label(i))
 		}
-		t.address = i.IPv6
+		t.address = *i.Ipv6Address
 		return t, nil
 	}
-	if _, err := c.connectEndpoint(cmd.Context(), i.VPC); err != nil {
+	if _, err := c.connectEndpoint(cmd.Context(), ptr.Val(i.VpcId)); err != nil {
 		if t.address == "" {
-			err = fmt.Errorf("%s has no public address, and %w", i.label(), err)
+			err = fmt.Errorf("%s has no public address, and %w", client.Label(i), err)
 		}
 		return nil, err
 	}
-	return t, t.useTunnel(cmd, i.PrivateIP)
+	return t, t.useTunnel(cmd, ptr.Val(i.PrivateIpAddress))
 }
 
 // preferUser replaces the image's login user by the one in the instance's tag, if that is a valid name.
@@ -167,8 +170,10 @@ func (t *sshTarget) useTunnel(cmd *cobra.Command, privateIP string) error {
 	return err
 }
 
-// ipv6Only reports whether the instance's primary interface is in an IPv6-only subnet.
-func (i *instance) ipv6Only() bool { return i.PrivateIP == "" && i.IPv6 != "" }
+// isIPv6Only reports whether an instance's primary interface is in an IPv6-only subnet.
+func isIPv6Only(i *gen.Instance) bool {
+	return ptr.Val(i.PrivateIpAddress) == "" && ptr.Val(i.Ipv6Address) != ""
+}
 
 func noIPv6Tunnel(name string) error {
 	return fmt.Errorf("%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; connect to its IPv6 address", name)
@@ -180,9 +185,9 @@ func notRunning(id, state string) error {
 
 // loginUser returns an image's login user, or "" if it is unknown or the caller may not describe the image.
 func (c *awsClient) loginUser(ctx context.Context, image string) string {
-	var out struct {
-		Tags tagSet `xml:"imagesSet>item>tagSet>item"`
+	found, _ := c.images(ctx, &gen.DescribeImagesRequest{ImageIds: []string{image}})
+	if len(found) == 0 {
+		return ""
 	}
-	_ = c.ec2(ctx, "DescribeImages", &out, "ImageId.1", image)
-	return out.Tags.get(model.TagLoginUser)
+	return client.Tag(found[0].Tags, model.TagLoginUser)
 }

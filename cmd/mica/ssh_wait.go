@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/base/backoff"
 )
 
 // bootTime is how long after its start an instance may still be booting. It allows for emulated guests.
@@ -46,7 +48,7 @@ func awaitSSH(cmd *cobra.Command, t *sshTarget, argv []string, limit time.Durati
 		if first {
 			fmt.Fprintf(cmd.ErrOrStderr(), "Waiting for the SSH server of %s at %s...\n", t.id, t.address)
 		}
-		_ = pauseFor(ctx, time.Second) // the loop checks the context
+		backoff.Sleep(ctx, time.Second) // the loop checks the context
 	}
 	if err := cmd.Context().Err(); err != nil {
 		return err

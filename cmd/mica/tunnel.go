@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,12 +9,17 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/coder/websocket"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/auth"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/net/guestconn"
 )
 
@@ -52,7 +58,7 @@ func tunnelCommand() *cobra.Command {
 func openTunnel(cmd *cobra.Command, name, port string) (net.Conn, error) {
 	c, err := newAWSClient(cmd)
 	if err == nil && !isLocalOperator(cmd, c) {
-		var i *instance
+		var i *gen.Instance
 		if i, err = c.findInstance(cmd.Context(), name); err == nil {
 			return c.openTunnel(cmd.Context(), i, port)
 		}
@@ -71,49 +77,53 @@ func openTunnel(cmd *cobra.Command, name, port string) (net.Conn, error) {
 	return conn, adminErr
 }
 
-func (c *awsClient) openTunnel(ctx context.Context, i *instance, port string) (net.Conn, error) {
-	if i.ipv6Only() {
-		return nil, noIPv6Tunnel(i.label())
+func (c *awsClient) openTunnel(ctx context.Context, i *gen.Instance, port string) (net.Conn, error) {
+	if isIPv6Only(i) {
+		return nil, noIPv6Tunnel(client.Label(i))
 	}
-	endpoint, err := c.connectEndpoint(ctx, i.VPC)
+	endpoint, err := c.connectEndpoint(ctx, ptr.Val(i.VpcId))
 	if err != nil {
 		return nil, err
 	}
-	return c.dialTunnel(ctx, url.Values{"instanceConnectEndpointId": {endpoint}, "privateIpAddress": {i.PrivateIP}, "remotePort": {port}})
+	return c.dialTunnel(ctx, url.Values{
+		"instanceConnectEndpointId": {endpoint}, "privateIpAddress": {ptr.Val(i.PrivateIpAddress)},
+		"remotePort": {port},
+	})
 }
 
 // connectEndpoint returns the ID of a usable Instance Connect Endpoint in a VPC.
 func (c *awsClient) connectEndpoint(ctx context.Context, vpc string) (string, error) {
-	var out struct {
-		IDs []string `xml:"instanceConnectEndpointSet>item>instanceConnectEndpointId"`
-	}
-	if err := c.ec2(ctx, "DescribeInstanceConnectEndpoints", &out,
-		"Filter.1.Name", "vpc-id", "Filter.1.Value.1", vpc, "Filter.2.Name", "state", "Filter.2.Value.1", "create-complete"); err != nil {
+	filters := []*gen.Filter{client.Filter("vpc-id", vpc), client.Filter("state", "create-complete")}
+	out, err := client.Do(ctx, c.Client, &gen.DescribeInstanceConnectEndpointsRequest{Filters: filters})
+	if err != nil {
 		return "", err
 	}
-	if len(out.IDs) == 0 {
+	if len(out.InstanceConnectEndpoints) == 0 {
 		return "", fmt.Errorf("%s has no Instance Connect Endpoint; create one with `aws ec2 create-instance-connect-endpoint --subnet-id SUBNET`", vpc)
 	}
-	return out.IDs[0], nil
+	return *out.InstanceConnectEndpoints[0].InstanceConnectEndpointId, nil
 }
 
 // dialTunnel opens the WebSocket of EC2 Instance Connect.
 func (c *awsClient) dialTunnel(ctx context.Context, query url.Values) (net.Conn, error) {
-	if c.token != "" {
-		query.Set("X-Amz-Security-Token", c.token)
+	if c.keys.Token != "" {
+		query.Set("X-Amz-Security-Token", c.keys.Token)
 	}
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, c.endpoint+"/openTunnel?"+query.Encode(), nil)
 	if err != nil {
 		return nil, err
 	}
-	signer := auth.Signer{AccessKey: c.key, Secret: c.secret, Region: c.region, Service: "ec2-instance-connect"}
+	signer := auth.Signer{
+		AccessKey: c.keys.AccessKey, Secret: c.keys.Secret, Region: c.Region, Service: "ec2-instance-connect",
+	}
 	if err := signer.Presign(r, time.Now(), time.Minute); err != nil {
 		return nil, err
 	}
 	ws, refused, err := websocket.Dial(ctx, r.URL.String(), &websocket.DialOptions{HTTPClient: c.http}) //nolint:bodyclose // the library closes it
 	if err != nil && refused != nil && refused.Body != nil {
 		body, _ := io.ReadAll(refused.Body) // the status is reported in any case
-		return nil, fmt.Errorf("cannot open the tunnel: %s: %s", refused.Status, message(body))
+		reason := cmp.Or(ptr.Val(apierr.FromResponse(0, body)).Message, strings.TrimSpace(string(body)))
+		return nil, fmt.Errorf("cannot open the tunnel: %s: %s", refused.Status, reason)
 	}
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		err = failed.Err // the URL is signed, so it stays out of the message

@@ -18,6 +18,10 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/recipe"
 	"github.com/micacloud/mica/internal/crypto/vpnca"
 )
 
@@ -31,7 +35,8 @@ func vpnCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "vpn", Short: "Reach a VPC's private addresses from your laptop with OpenVPN",
 		Long: "These commands manage a Client VPN endpoint and its certificates for you, one for each VPC. The key of the\n" +
-			"certificate authority is kept in Parameter Store, below " + vpnParameters + ". A host needs the package openvpn.",
+			"certificate authority is kept in Parameter Store, below " + recipe.VPNParameters +
+			". A host needs the package openvpn.",
 	}
 	c.AddCommand(vpnAddCommand(), vpnListCommand(), vpnRevokeCommand(), vpnRemoveCommand())
 	for _, sub := range c.Commands() {
@@ -80,24 +85,24 @@ func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOp
 		return err
 	}
 	ctx := cmd.Context()
-	var exported struct {
-		Text string `xml:"clientConfiguration"`
-	}
-	if err := v.ec2(ctx, "ExportClientVpnClientConfiguration", &exported); err != nil {
+	request := &gen.ExportClientVpnClientConfigurationRequest{ClientVpnEndpointId: v.ClientVpnEndpointId}
+	exported, err := client.Do(ctx, v.api, request)
+	if err != nil {
 		return err
 	}
+	text := *exported.ClientConfiguration
 	if remote != "" {
-		exported.Text = vpnRemoteLine.ReplaceAllLiteralString(exported.Text, "remote "+host+" "+port)
+		text = vpnRemoteLine.ReplaceAllLiteralString(text, "remote "+host+" "+port)
 	}
 	certificate, err := v.issue(ctx, name)
 	if err != nil {
 		return err
 	}
-	if err := writeVPNProfile(cmd, output, vpnca.Profile(exported.Text, certificate)); err != nil {
+	if err := writeVPNProfile(cmd, output, vpnca.Profile(text, certificate)); err != nil {
 		return errors.Join(err, v.deleteParameter(ctx, v.clientParameter(certificate.Serial))) // nobody has the key
 	}
 	if why := v.unavailable(); why != "" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "The endpoint %s accepts no clients now. %s\n", v.ID, why)
+		fmt.Fprintf(cmd.ErrOrStderr(), "The endpoint %s accepts no clients now. %s\n", *v.ClientVpnEndpointId, why)
 	}
 	return nil
 }
@@ -154,17 +159,12 @@ func vpnListCommand() *cobra.Command {
 
 // addConnections fills in the addresses of the clients that are connected.
 func (v *vpn) addConnections(ctx context.Context, clients []vpnClient) error {
-	var out struct {
-		Connections []struct {
-			Name    string `xml:"commonName"`
-			Address string `xml:"clientIp"`
-			Status  string `xml:"status>code"`
-		} `xml:"connections>item"`
-	}
-	err := v.ec2(ctx, "DescribeClientVpnConnections", &out)
+	out, err := client.Do(ctx, v.api, &gen.DescribeClientVpnConnectionsRequest{
+		ClientVpnEndpointId: v.ClientVpnEndpointId,
+	})
 	for _, x := range out.Connections {
-		if at := slices.IndexFunc(clients, validClient(x.Name)); at >= 0 && x.Status == "active" {
-			clients[at].Addresses = append(clients[at].Addresses, x.Address)
+		if at := slices.IndexFunc(clients, validClient(ptr.Val(x.CommonName))); at >= 0 && *x.Status.Code == "active" {
+			clients[at].Addresses = append(clients[at].Addresses, ptr.Val(x.ClientIp))
 		}
 	}
 	return err
@@ -200,14 +200,15 @@ func vpnRemoveCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.ErrOrStderr(), "This deletes the VPN %s of %s, and all of its clients.\n", v.ID, v.VPC)
+			fmt.Fprintf(cmd.ErrOrStderr(), "This deletes the VPN %s of %s, and all of its clients.\n",
+				*v.ClientVpnEndpointId, *v.VpcId)
 			if !yes && term.IsTerminal(int(os.Stdin.Fd())) && !confirmRemoval(cmd) {
 				return errors.New("nothing was deleted")
 			}
 			if err := v.remove(cmd.Context()); err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", v.ID)
+			fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", *v.ClientVpnEndpointId)
 			return nil
 		},
 	}

@@ -11,10 +11,14 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/micacloud/mica/controlplane/api/server"
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/kms"
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/recipe"
 	"github.com/micacloud/mica/internal/crypto/seal"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -23,6 +27,7 @@ import (
 type vpnCloud struct {
 	*servicetest.Cloud
 	t   *testing.T
+	api *awsClient
 	vpn *vpn
 	// connectedFor is the number of answers in which the host still lists the client "laptop".
 	connectedFor atomic.Int32
@@ -33,15 +38,24 @@ func newVPNCloud(t *testing.T) *vpnCloud {
 	c.Cloud = servicetest.New(t, func(cfg *services.Config, _ *server.Config) {
 		cfg.Env.Command, cfg.Env.Keys = c.connections, seal.New()
 	})
-	api := &awsClient{http: &http.Client{Transport: c}, endpoint: c.URL, region: servicetest.Region, key: "AK" + servicetest.Account, secret: "secret"}
-	var created struct {
-		VPC vpnNetwork `xml:"vpc"`
-	}
-	c.must(api.ec2(t.Context(), "CreateVpc", &created, "CidrBlock", "10.0.0.0/16"))
-	c.must(api.ec2(t.Context(), "CreateSubnet", nil, "VpcId", created.VPC.ID, "CidrBlock", "10.0.0.0/24"))
-	c.vpn = &vpn{VPC: created.VPC.ID, api: api}
-	c.must(c.vpn.create(t.Context(), created.VPC, vpnOptions{}))
+	c.api = clientOf(t, c.Cloud)
+	c.api.http.Transport = c
+	c.vpn = c.create()
 	return c
+}
+
+// create creates a VPC with a VPN.
+func (c *vpnCloud) create() *vpn {
+	ctx, network := c.t.Context(), recipe.VPCOptions{
+		CIDR: "10.0.0.0/16", Zones: []string{servicetest.Zone}, Private: true,
+	}
+	vpc, err := recipe.CreateVPC(ctx, c.api.Client, network, nil)
+	c.must(err)
+	settings, err := c.api.vpnSettings(ctx, vpc, vpnOptions{})
+	c.must(err)
+	_, err = recipe.CreateVPN(ctx, c.api.Client, settings, nil)
+	c.must(err)
+	return c.described(vpc)
 }
 
 func (c *vpnCloud) must(err error) {
@@ -74,23 +88,23 @@ func (c *vpnCloud) connections(context.Context, string, *agentpb.Command) (*agen
 	return &agentpb.Reply{Data: data}, err
 }
 
-// described returns the VPN as a later command finds it.
-func (c *vpnCloud) described() *vpn {
-	v, err := c.vpn.api.vpnOf(c.t.Context(), "")
+// described returns a VPC's VPN as a later command finds it.
+func (c *vpnCloud) described(vpc string) *vpn {
+	v, err := c.api.vpnOf(c.t.Context(), vpc)
 	c.must(err)
 	return v
 }
 
 func TestVPNAuthorityNeedsItsKMSKey(t *testing.T) {
 	c, ctx := newVPNCloud(t), t.Context()
-	c.must(c.vpn.ensureKey(ctx)) // as for a second VPN
-	var out struct{ Keys []struct{ KeyArn string } }
-	if c.must(c.vpn.api.callJSON(ctx, "kms", "TrentService.ListKeys", map[string]any{}, &out)); len(out.Keys) != 1 {
+	c.create() // a second VPN shares the key
+	out, err := client.Do(ctx, c.api.Client, &kms.ListKeysRequest{})
+	if c.must(err); len(out.Keys) != 1 {
 		t.Fatalf("the keys: %v", out.Keys)
 	}
-	_, err := c.vpn.authority(ctx)
+	_, err = c.vpn.authority(ctx)
 	c.must(err)
-	c.must(c.vpn.api.callJSON(ctx, "kms", "TrentService.DisableKey", map[string]any{"KeyId": out.Keys[0].KeyArn}, nil))
+	c.must(client.Call(ctx, c.api.Client, &kms.DisableKeyRequest{KeyId: out.Keys[0].KeyArn}))
 	if _, err := c.vpn.authority(ctx); err == nil {
 		t.Error("the CA can be read without the KMS key")
 	}
@@ -104,7 +118,7 @@ func TestVPNRevokeWaitsForTheHost(t *testing.T) {
 	if c.must(c.vpn.revoke(t.Context(), "laptop")); c.connectedFor.Load() >= 0 {
 		t.Error("the command ended while the client was connected")
 	}
-	c.vpn.Problem = "No host in the region can run the VPN server."
+	c.vpn.Status.Message = new("No host in the region can run the VPN server.")
 	if err := c.vpn.revoke(t.Context(), "laptop"); err == nil || !strings.Contains(err.Error(), "may keep its access") {
 		t.Errorf("without a host: %v", err)
 	}
@@ -115,19 +129,19 @@ func TestVPNWithoutTargetNetworkIsUnavailable(t *testing.T) {
 	if why := c.vpn.unavailable(); why != "" {
 		t.Errorf("a new VPN: %s", why)
 	}
-	if c.must(c.vpn.disassociate(t.Context())); c.described().unavailable() == "" {
+	if c.must(c.vpn.disassociate(t.Context())); c.described("").unavailable() == "" {
 		t.Error("a VPN without a target network counts as available")
 	}
 }
 
 func TestVPNRemoveKeepsTheOwnersCertificate(t *testing.T) {
 	c := newVPNCloud(t)
-	owners := &vpn{VPC: "other", api: c.vpn.api}
-	_, err := owners.createCertificates(t.Context())
-	c.must(err)
-	c.must(c.vpn.ec2(t.Context(), "ModifyClientVpnEndpoint", nil, "ServerCertificateArn", owners.Certificate))
-	c.must(c.described().remove(t.Context()))
-	for arn, want := range map[string]bool{owners.Certificate: true, c.vpn.Certificate: false} {
+	owners := c.create().ServerCertificateArn
+	c.must(client.Call(t.Context(), c.api.Client, &gen.ModifyClientVpnEndpointRequest{
+		ClientVpnEndpointId: c.vpn.ClientVpnEndpointId, ServerCertificateArn: owners,
+	}))
+	c.must(c.described(*c.vpn.VpcId).remove(t.Context()))
+	for arn, want := range map[string]bool{*owners: true, *c.vpn.ServerCertificateArn: false} {
 		if exists := store.Certificates.Get(c.DB.Stale(), arn) != nil; exists != want {
 			t.Errorf("%s exists: %v, want %v", arn, exists, want)
 		}

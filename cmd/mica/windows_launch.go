@@ -8,7 +8,9 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/ptr"
 )
 
 const platformWindows = model.PlatformWindows
@@ -16,7 +18,7 @@ const platformWindows = model.PlatformWindows
 // prepareWindows gives the launch of a Windows image an RSA key, which can encrypt the password. It opens no port unless the
 // user lists it, because Remote Desktop accepts passwords.
 func (l *launch) prepareWindows() (err error) {
-	if l.image.Platform != platformWindows || l.key == nil { // --lan-only launches without a key
+	if ptr.Val(l.image.Platform) != platformWindows || l.key == nil { // --lan-only launches without a key
 		return nil
 	}
 	if !l.cmd.Flags().Changed("open") {
@@ -47,9 +49,9 @@ func (l *launch) prepareWindows() (err error) {
 }
 
 // reportWindows says how to log in to a Windows instance.
-func (l *launch) reportWindows(i *instance) {
+func (l *launch) reportWindows(i *gen.Instance) {
 	command := []string{"mica", "password", l.name, "--wait"}
-	if identityFor(i.KeyName) == "" {
+	if identityFor(ptr.Val(i.KeyName)) == "" {
 		command = append(command, "-i", l.key.file)
 	}
 	if sudoUser() != nil {
