@@ -79,8 +79,10 @@ func (c *Console) call(w http.ResponseWriter, r *http.Request) {
 	got := &responseRecorder{header: w.Header(), code: http.StatusOK}
 	// A REST call names its method in a header, so that it passes the same checks of its origin as every POST.
 	to := apiRequest{
-		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"), service: r.PathValue("service"),
-		path: (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(), kind: r.Header.Get("Content-Type"), body: body.Bytes(),
+		method: cmp.Or(r.Header.Get("X-Mica-Method"), http.MethodPost), region: r.PathValue("region"),
+		service: r.PathValue("service"),
+		path:    (&url.URL{Path: "/" + r.PathValue("path"), RawQuery: r.URL.RawQuery}).RequestURI(),
+		kind:    r.Header.Get("Content-Type"), body: body.Bytes(),
 	}
 	if err := c.send(got, r, of(r).Temporary, to); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
@@ -119,7 +121,8 @@ func (c *Console) send(w http.ResponseWriter, r *http.Request, key auth.Temporar
 		to.Header.Set("X-Amz-Target", target)
 	}
 	if key.AccessKey != "" {
-		if err := (auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}).Sign(to, q.body, c.cfg.Now()); err != nil {
+		signer := auth.Signer{AccessKey: key.AccessKey, Secret: key.Secret, Region: q.region, Service: q.service}
+		if err := signer.Sign(to, q.body, c.cfg.Now()); err != nil {
 			return err
 		}
 	}

@@ -53,6 +53,7 @@ type Console struct {
 	sessions auth.Sessions
 	own      http.Handler
 	codes    codes
+	recipes  runningRecipes
 	issuers  issuer.Verifier
 	operator *httputil.ReverseProxy
 	socket   *http.Client // the operator's
@@ -67,6 +68,7 @@ func New(cfg Config) *Console {
 		cfg.Now = time.Now
 	}
 	c := &Console{cfg: cfg, sessions: auth.SessionsFrom(cfg.DB), socket: operatorSocket(cfg.Operator)}
+	c.recipes.count = map[string]int{}
 	c.issuers.Reach, c.issuers.Log = cfg.IssuerReach, cfg.Log
 	c.operator = &httputil.ReverseProxy{
 		Rewrite:   func(r *httputil.ProxyRequest) { r.Out.URL.Scheme, r.Out.URL.Host, r.Out.Host = "http", "mica", "mica" },
@@ -96,6 +98,10 @@ func New(cfg Config) *Console {
 	mux.HandleFunc("GET "+prefix+"webhook/{region}", c.signed(c.checkWebhook))
 	mux.HandleFunc("GET "+prefix+"live", c.signed(c.live))
 	c.handleInstanceSnapshots(mux)
+	for name, run := range c.allRecipes() {
+		mux.HandleFunc("POST "+prefix+"recipes/"+name+"/{region}", c.signed(c.serveRecipe(run)))
+	}
+	mux.HandleFunc("POST "+prefix+"vpc-plan", c.signed(c.computing(planVPC)))
 	mux.HandleFunc("GET "+prefix+"reach/{region}", c.signed(c.computing(c.whoReaches)))
 	mux.HandleFunc("GET "+prefix+"starts/{id}", c.signed(c.lastStart))
 	mux.HandleFunc("GET "+prefix+"serial/{id}", c.signed(c.join(partSerial)))

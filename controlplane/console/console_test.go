@@ -209,8 +209,10 @@ func TestLiveIsForWhoMayLook(t *testing.T) {
 		until, end := context.WithCancel(t.Context())
 		end() // a stream that is let in ends at once
 		c := New(Config{
-			API: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }),
-			DB:  db, Regions: []string{"r"}, Until: until, Log: slog.New(slog.DiscardHandler),
+			API: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+				http.Error(w, "<Response/>", status)
+			}),
+			DB: db, Regions: []string{"r"}, Until: until, Log: slog.New(slog.DiscardHandler),
 		})
 		web := httptest.NewServer(c)
 		r, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, web.URL+"/console/live", nil)

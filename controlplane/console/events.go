@@ -179,12 +179,16 @@ func (c *Console) theirs(r *http.Request, id string) bool {
 	if i == nil || i.Account != of(r).Account {
 		return false
 	}
-	return client.Call(r.Context(), c.asUser(r, i.Region), &gen.DescribeInstancesRequest{InstanceIds: []string{id}}) == nil
+	return client.Call(r.Context(), c.asUser(r, i.Region), &gen.DescribeInstancesRequest{
+		InstanceIds: []string{id},
+	}) == nil
 }
 
 // listsInstances reports whether a session's user may call DescribeInstances.
 func (c *Console) listsInstances(r *http.Request, region string) bool {
-	return client.Call(r.Context(), c.asUser(r, region), &gen.DescribeInstancesRequest{MaxResults: new(int64(5))}) == nil
+	return client.Call(r.Context(), c.asUser(r, region), &gen.DescribeInstancesRequest{
+		MaxResults: new(int64(5)),
+	}) == nil
 }
 
 // start is an instance's last start.

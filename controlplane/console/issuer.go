@@ -65,16 +65,20 @@ func (c *Console) enterByIssuer(w http.ResponseWriter, r *http.Request, account 
 		return
 	}
 	name := notInNames.ReplaceAllString(in.Name, "-")
-	out, err := client.Do(r.Context(), c.client(r, auth.Temporary{}, c.cfg.Regions[0]), &sts.AssumeRoleWithWebIdentityRequest{
-		RoleArn: new(role.ARN()), RoleSessionName: new((name + "--")[:min(64, len(name)+2)]), WebIdentityToken: &in.IDToken,
-		DurationSeconds: new(int64(min(int(sessionLife/time.Second), role.Role.MaxSession))),
+	unsigned := c.client(r, auth.Temporary{}, c.cfg.Regions[0])
+	out, err := client.Do(r.Context(), unsigned, &sts.AssumeRoleWithWebIdentityRequest{
+		RoleArn: new(role.ARN()), RoleSessionName: new((name + "--")[:min(64, len(name)+2)]),
+		WebIdentityToken: &in.IDToken,
+		DurationSeconds:  new(int64(min(int(sessionLife/time.Second), role.Role.MaxSession))),
 	})
 	if !c.proven(w, r, err) {
 		return
 	}
 
 	key := out.Credentials
-	s := c.open(r.Context(), auth.Temporary{AccessKey: *key.AccessKeyId, Secret: *key.SecretAccessKey, Token: *key.SessionToken})
+	s := c.open(r.Context(), auth.Temporary{
+		AccessKey: *key.AccessKeyId, Secret: *key.SecretAccessKey, Token: *key.SessionToken,
+	})
 	if s == nil {
 		http.Error(w, "the session expired immediately: check that the servers' clocks are synchronized", http.StatusServiceUnavailable)
 		return

@@ -28,7 +28,8 @@ func (c *Console) checkWebhook(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	problem := ""
 	if u, err := url.Parse(subscription.Attributes["Endpoint"]); err == nil && u.Host != "" {
-		if err := (internet.Dialer{Allow: c.cfg.EventReach, Flag: "--event-reach"}).Check(ctx, u.Hostname()); err != nil {
+		dialer := internet.Dialer{Allow: c.cfg.EventReach, Flag: "--event-reach"}
+		if err := dialer.Check(ctx, u.Hostname()); err != nil {
 			problem = err.Error()
 		}
 	}

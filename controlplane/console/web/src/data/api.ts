@@ -170,3 +170,10 @@ export async function about<T>(path: string, body: URLSearchParams | string): Pr
   if (!answer.ok) throw await failure(answer);
   return (await answer.json()) as T;
 }
+
+/** Runs a recipe of internal/client/recipe on the server, which finishes or undoes it even if the page is closed. */
+export async function recipe<T = string>(region: string, name: string, options: object): Promise<T> {
+  const { result, calls } = await json<{ result: T; calls: string[] }>(`recipes/${name}/${region}`, "POST", options);
+  for (const call of calls) done({ region, service: "ec2", body: new URLSearchParams(call) });
+  return result;
+}

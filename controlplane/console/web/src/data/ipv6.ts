@@ -1,9 +1,7 @@
-/** IPv6 blocks of VPCs and subnets, and egress-only gateways. */
-import type { Work } from "../parts/form.ts";
+/** IPv6 blocks of VPCs and subnets. */
 import { ipv6Words as w } from "../words/ipv6.ts";
-import { net } from "../words/network.ts";
 import { ec2, type Node } from "./api.ts";
-import { describe, tagged, type Resource } from "./resources.ts";
+import { describe, type Resource } from "./resources.ts";
 
 /** The IPv6 CIDR block associations of a VPC or a subnet. */
 export const ipv6Associations = (n: Node): Node[] => n.list("ipv6CidrBlockAssociationSet");
@@ -43,15 +41,6 @@ export async function setVpcIPv6({ region, id, node }: Resource, on: boolean): P
 export async function setSubnetIPv6({ region, id, node }: Resource, on: boolean): Promise<void> {
   if (on) await ec2(region, "AssociateSubnetCidrBlock", { SubnetId: id, Ipv6CidrBlock: await freeSubnetIPv6Block(region, node.text("vpcId")) });
   else for (const a of ipv6Associations(node)) await ec2(region, "DisassociateSubnetCidrBlock", { AssociationId: a.text("associationId") });
-}
-
-/** Creates an egress-only gateway and returns its ID. */
-export async function createEgressGateway(region: string, name: string, vpc: string, work: Work): Promise<string> {
-  work.progress(net.creating(net.kinds.egress));
-  const created = await ec2(region, "CreateEgressOnlyInternetGateway", { VpcId: vpc, ...tagged("egress-only-internet-gateway", { Name: name }) });
-  const id = created.text("egressOnlyInternetGateway", "egressOnlyInternetGatewayId");
-  work.undo(id, () => ec2(region, "DeleteEgressOnlyInternetGateway", { EgressOnlyInternetGatewayId: id }));
-  return id;
 }
 
 /** Whether a VPC has an IPv6 block. A user who may not list VPCs is not told that it has none. */

@@ -1,5 +1,5 @@
 /** The operator's LANs. The EC2 API shows them as Outposts, each with a local gateway. */
-import { ec2, json, type Params } from "./api.ts";
+import { ec2, json, recipe, type Params } from "./api.ts";
 import type { Draft } from "./launch-draft.ts";
 import type { Offer, Subnet } from "./launch-offer.ts";
 import { suggestSubnetBlock } from "./vpc-create.ts";
@@ -53,18 +53,8 @@ export function lanOrderOf(d: Draft, offer: Offer, primary: Subnet | undefined):
 
 /** Creates the subnet for a LAN interface, as `mica launch --lan` does. Without a zone, the API chooses one that has the LAN. */
 export async function createLANSubnet(region: string, lan: LANOrder, vpc: string, zone: string | undefined): Promise<void> {
-  const created = await ec2(region, "CreateSubnet", {
-    VpcId: vpc, CidrBlock: await suggestSubnetBlock(region, vpc), AvailabilityZone: zone, OutpostArn: lan.arn,
-    "TagSpecification.1.ResourceType": "subnet", "TagSpecification.1.Tag.1.Key": "Name",
-    "TagSpecification.1.Tag.1.Value": `lan-${lan.name}${lan.only ? "-only" : ""}`,
-  });
-  const SubnetId = created.text("subnet", "subnetId");
-  try {
-    await ec2(region, "ModifySubnetAttribute", { SubnetId, EnableLniAtDeviceIndex: deviceIndex(lan.only) });
-  } catch (e) {
-    await ec2(region, "DeleteSubnet", { SubnetId }).catch(() => {}); // the first error says what is wrong
-    throw e;
-  }
+  const name = `lan-${lan.name}${lan.only ? "-only" : ""}`, cidr = await suggestSubnetBlock(region, vpc);
+  await recipe(region, "subnet", { vpc, name, zone, cidr, outpost: lan.arn, lan_index: deviceIndex(lan.only) });
 }
 
 /** The parameters of RunInstances for the interfaces of an instance on a LAN. */

@@ -1,12 +1,11 @@
 /** Turns the launch form's draft into a request, and sends it. */
 import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
-import { about, ec2, messageOf, type Params } from "./api.ts";
+import { about, ec2, ec2Version, form, recipe, type Params } from "./api.ts";
 import { autoStopTags } from "./auto-stop.ts";
 import { cloud } from "./cloud.ts";
-import { allowIPv6 } from "./ipv6.ts";
 import { devicesTag } from "./devices.ts";
-import { createGroup, discardGroup } from "./groups.ts";
+import { groupDescription } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
 import { createKeyPair, createRSAKeyPair, importKeyPair } from "./keypairs.ts";
@@ -79,29 +78,15 @@ export function addKey({ region, images }: Offer, name: string, d: Draft): Promi
   return images.some((i) => i.id === d.image && i.windows) ? createRSAKeyPair(region, name) : createKeyPair(region, name);
 }
 
-/** Creates a launch's security group with its rules, and returns its ID. */
-async function createLaunchGroup(region: string, g: NonNullable<Order["newGroup"]>): Promise<string> {
-  const id = await createGroup(region, { name: g.name.replace(/\w+$/, randomHex(3)), vpc: g.vpc, ssh: false });
-  try {
-    for (const p of g.ports) {
-      if (g.ipv6Only) await allowIPv6(region, id, p, "::/0");
-      else await ec2(region, "AuthorizeSecurityGroupIngress", { GroupId: id, IpProtocol: p.protocol, FromPort: p.from, ToPort: p.to, CidrIp: anywhere });
-    }
-  } catch (e) {
-    await discardGroup(region, id);
-    throw e;
-  }
-  return id;
-}
-
 /** Sends one form's launch. A failed attempt may have launched, so a retry with the same settings sends the same request. */
 export class Launcher {
   readonly token = `console-${randomHex(16)}`;
   /** The IDs of the instances, once they are launched. */
   launched: readonly string[] = [];
   private hashed: { input: string; data: string } | null = null;
-  /** The group of a failed attempt that could not be deleted. */
-  private leftover: { settings: string; id: string } | null = null;
+  /** The name of the last attempt's security group. The server reuses a group with this name. */
+  private group = { settings: "", name: "" };
+  private options: object = {};
 
   /** Returns the order with the password's hash in its user data. */
   async withPassword(o: Order, password: string): Promise<Order> {
@@ -111,40 +96,25 @@ export class Launcher {
     return { ...o, data: this.hashed.data };
   }
 
-  /** Launches the instances and numbers their names. If only the numbering failed, a retry repeats only that. */
+  /** Launches the instances and numbers their names. If only the numbering failed, a retry sends the same launch again. */
   async launch(region: string, o: Order): Promise<void> {
-    if (this.launched.length === 0) this.launched = await this.runInGroup(region, o);
-    if (o.numbering !== null) await this.number(region, o.name);
-    await cloud.some(this.launched).catch(() => {}); // the next page shows why instances cannot be listed
+    if (this.launched.length === 0) this.options = await this.optionsOf(o);
+    const { ids, unnamed } = await recipe<{ ids: string[]; unnamed: string }>(region, "launch", this.options);
+    this.launched = ids;
+    if (unnamed !== "") throw new Error(w.notNamed(unnamed));
+    await cloud.some(ids).catch(() => {}); // the next page shows why instances cannot be listed
   }
 
-  private async run(region: string, o: Order, groups: readonly string[]): Promise<string[]> {
-    const reservation = await ec2(region, "RunInstances", { ...paramsOf({ ...o, groups }), ClientToken: this.token });
-    return reservation.list("instancesSet").map((i) => i.text("instanceId"));
-  }
+  private async optionsOf(o: Order): Promise<object> {
+    if (o.numbering !== null) await cloud.whole().catch(() => {}); // a user who may not list instances can still launch
+    const names = o.numbering === null ? [] : namesOf(numberingOf(o.name), o.count);
+    const options = { form: String(form("RunInstances", ec2Version, { ...paramsOf(o), ClientToken: this.token })), names };
+    if (o.newGroup === null) return options;
 
-  private async runInGroup(region: string, o: Order): Promise<string[]> {
-    if (o.newGroup === null) return this.run(region, o, o.groups);
-    const settings = JSON.stringify([o.newGroup.vpc, o.newGroup.ports, o.newGroup.ipv6Only]);
-    const id = this.leftover?.settings === settings ? this.leftover.id : await createLaunchGroup(region, o.newGroup).catch((e: unknown) => {
-      throw new Error(w.noGroup(messageOf(e)));
-    });
-    try {
-      return await this.run(region, o, [id, ...o.groups]);
-    } catch (e) {
-      this.leftover = (await discardGroup(region, id)) ? null : { settings, id };
-      throw e;
-    }
-  }
-
-  private async number(region: string, name: string): Promise<void> {
-    try {
-      await cloud.whole();
-      const names = namesOf(numberingOf(name, this.launched), this.launched.length);
-      for (const [n, id] of this.launched.entries()) await ec2(region, "CreateTags", { ResourceId: [id], "Tag.1.Key": "Name", "Tag.1.Value": names[n] });
-    } catch (e) {
-      throw new Error(w.notNamed(messageOf(e)));
-    }
+    const { name, vpc, ports, ipv6Only } = o.newGroup, settings = JSON.stringify(o.newGroup);
+    if (this.group.settings !== settings) this.group = { settings, name: name.replace(/\w+$/, randomHex(3)) };
+    const group = { name: this.group.name, description: groupDescription, vpc, ports, ipv4: !ipv6Only, ipv6: ipv6Only };
+    return { ...options, group: { ...group, advice: w.noGroup } };
   }
 }
 

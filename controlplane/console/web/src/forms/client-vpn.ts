@@ -1,6 +1,6 @@
 /** Forms for Client VPN endpoints and their parts. */
-import { ec2, pages, type Node, type Params } from "../data/api.ts";
-import { describe, labelsOf, requirePermission, tagged, type Resource } from "../data/resources.ts";
+import { ec2, pages, recipe, type Node, type Params } from "../data/api.ts";
+import { describe, labelsOf, requirePermission, type Resource } from "../data/resources.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { vpn as w } from "../words/client-vpn.ts";
 import { net } from "../words/network.ts";
@@ -43,20 +43,14 @@ export const createEndpointForm: Form = {
     { kind: "check", name: "split", label: w.split, initial: true },
     { kind: "check", name: "authorize", label: w.authorize, initial: true },
   ],
-  run: async (v, work) => {
-    const created = await ec2(v.region, "CreateClientVpnEndpoint", {
-      VpcId: v.text("vpc"), ServerCertificateArn: v.text("server"), ClientCidrBlock: v.text("clients"), TransportProtocol: v.text("protocol"),
-      VpnPort: v.text("port"), DnsServers: dnsServers(v), SplitTunnel: v.checked("split"), "ConnectionLogOptions.Enabled": false,
-      "Authentication.1.Type": "certificate-authentication", "Authentication.1.MutualAuthentication.ClientRootCertificateChainArn": v.text("authority"),
-      ...tagged("client-vpn-endpoint", { Name: v.text("name") }),
-    });
-    const endpoint = { ClientVpnEndpointId: created.text("clientVpnEndpointId") };
-    work.undo(endpoint.ClientVpnEndpointId, () => ec2(v.region, "DeleteClientVpnEndpoint", endpoint));
+  run: async (v) => {
     const vpcs = v.checked("authorize") ? await describe(v.region, "vpc", { "vpc-id": v.text("vpc") }) : [];
-    for (const block of vpcs.flatMap((vpc) => vpc.node.list("cidrBlockAssociationSet"))) {
-      await ec2(v.region, "AuthorizeClientVpnIngress", { ...endpoint, TargetNetworkCidr: block.text("cidrBlock"), AuthorizeAllGroups: true });
-    }
-    await ec2(v.region, "AssociateClientVpnTargetNetwork", { ...endpoint, SubnetId: v.text("subnet") });
+    await recipe(v.region, "vpn", {
+      name: v.text("name"), vpc: v.text("vpc"), subnet: v.text("subnet"), client_cidr: v.text("clients"),
+      server_certificate: v.text("server"), client_certificate: v.text("authority"), split_tunnel: v.checked("split"),
+      protocol: v.text("protocol"), port: v.number("port"), dns_servers: dnsServers(v),
+      authorize: vpcs.flatMap((vpc) => vpc.node.list("cidrBlockAssociationSet")).map((block) => block.text("cidrBlock")),
+    });
   },
 };
 

@@ -1,8 +1,7 @@
 /** Forms for internet gateways and NAT gateways. */
-import { ec2 } from "../data/api.ts";
-import { createInternetGateway, createNatGateway, deleteInternetGateway, deleteNatGateway, natAddressTag } from "../data/gateways.ts";
-import { createEgressGateway } from "../data/ipv6.ts";
-import { describe, type Resource } from "../data/resources.ts";
+import { ec2, recipe } from "../data/api.ts";
+import { deleteInternetGateway, deleteNatGateway, natAddressTag } from "../data/gateways.ts";
+import { describe, tagged, type Resource } from "../data/resources.ts";
 import type { Choice, Form } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
@@ -26,7 +25,7 @@ export const createInternetGatewayForm: Form = {
     nameField(),
     { kind: "select", name: "vpc", label: net.vpc.label, choices: async (v) => [{ value: "", label: w.later }, ...(await vpcsWithoutGateway(v.region))] },
   ],
-  run: (v, work) => createInternetGateway(v.region, v.text("name"), v.text("vpc"), work),
+  run: (v) => recipe(v.region, "internet-gateway", { name: v.text("name"), vpc: v.text("vpc") }),
 };
 
 export const attachGatewayForm = (g: Resource): Form => ({
@@ -55,7 +54,9 @@ export const createEgressGatewayForm: Form = {
   text: ipv6Words.egress.help,
   regional: true,
   fields: [nameField(), vpcField],
-  run: (v, work) => createEgressGateway(v.region, v.text("name"), v.text("vpc"), work),
+  run: (v) => ec2(v.region, "CreateEgressOnlyInternetGateway", {
+    VpcId: v.text("vpc"), ...tagged("egress-only-internet-gateway", { Name: v.text("name") }),
+  }),
 };
 
 export const deleteEgressGatewayForm = (g: Resource): Form => ({
@@ -80,7 +81,7 @@ export const createNatGatewayForm: Form = {
     { kind: "select", name: "subnet", label: net.subnet.label, none: net.subnet.none, ...inSelectedVpc("subnet") },
     { kind: "select", name: "address", label: net.nat.address, choices: (v) => addressChoices(v.region) },
   ],
-  run: (v, work) => createNatGateway(v.region, { name: v.text("name"), subnet: v.text("subnet"), allocation: v.text("address") }, work),
+  run: (v) => recipe(v.region, "nat-gateway", { name: v.text("name"), subnet: v.text("subnet"), allocation: v.text("address") }),
 };
 
 /** By default the Elastic IP is released only if it was allocated for the gateway. */

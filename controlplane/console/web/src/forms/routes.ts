@@ -1,8 +1,7 @@
 /** Forms for route tables and their routes. */
 import { ec2, type Node, type Params } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
-import { describe, ifPermitted, rename, requirePermission, type Resource } from "../data/resources.ts";
-import { createRouteTable } from "../data/vpc-create.ts";
+import { describe, ifPermitted, rename, requirePermission, tagged, type Resource } from "../data/resources.ts";
 import { activePeerings, withKind } from "../data/vpc-delete.ts";
 import type { Choice, Form, FormField } from "../parts/form.ts";
 import { net } from "../words/network.ts";
@@ -15,7 +14,7 @@ export const createTableForm: Form = {
   action: net.table.create,
   regional: true,
   fields: [nameField(), vpcField],
-  run: (v, work) => createRouteTable(v.region, v.text("vpc"), v.text("name"), work),
+  run: (v) => ec2(v.region, "CreateRouteTable", { VpcId: v.text("vpc"), ...tagged("route-table", { Name: v.text("name") }) }),
 };
 
 export const renameTableForm = (table: Resource): Form => ({

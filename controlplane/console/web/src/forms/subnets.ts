@@ -1,9 +1,9 @@
 /** Forms that create, edit and delete a subnet. */
-import { ec2, type Node } from "../data/api.ts";
+import { ec2, recipe, type Node } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
-import { ipv6BlocksOf, mainBlockOf, setAssignIPv6, setSubnetIPv6 } from "../data/ipv6.ts";
+import { freeSubnetIPv6Block, ipv6BlocksOf, mainBlockOf, setAssignIPv6, setSubnetIPv6 } from "../data/ipv6.ts";
 import { describe, rename, type Resource } from "../data/resources.ts";
-import { createSubnet, suggestSubnetBlock } from "../data/vpc-create.ts";
+import { suggestSubnetBlock } from "../data/vpc-create.ts";
 import { ownerOf, refuseIfUsed } from "../data/vpc-delete.ts";
 import { choicesOf, type Form, type Values } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
@@ -33,10 +33,13 @@ export const createSubnetForm: Form = {
     { kind: "check", name: "public", label: w.public, help: w.publicHelp, when: hasIPv4 },
     { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.subnet.blockHelp, when: hasIPv4 },
   ],
-  run: async (v, work) => {
+  run: async (v) => {
     const cidr = !hasIPv4(v) ? "" : v.text("cidr") === "" ? await suggestSubnetBlock(v.region, v.text("vpc")) : toCIDR(v.text("cidr"));
-    const subnet = { name: v.text("name"), cidr, zone: v.text("zone"), public: hasIPv4(v) && v.checked("public"), ipv6: !hasIPv4(v) || v.checked("ipv6") };
-    await createSubnet(v.region, v.text("vpc"), subnet, v.text("table"), work);
+    await recipe(v.region, "subnet", {
+      vpc: v.text("vpc"), name: v.text("name"), cidr, zone: v.text("zone"), route_table: v.text("table"),
+      public: hasIPv4(v) && v.checked("public"),
+      ipv6_cidr: !hasIPv4(v) || v.checked("ipv6") ? await freeSubnetIPv6Block(v.region, v.text("vpc")) : "",
+    });
   },
 };
 

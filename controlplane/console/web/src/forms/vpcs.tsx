@@ -1,11 +1,13 @@
 /** Forms that create, edit and delete a VPC. */
 import type { VNode } from "preact";
-import { ec2 } from "../data/api.ts";
+import { ec2, messageOf, recipe } from "../data/api.ts";
+import { toCIDR } from "../data/cidr.ts";
 import { cloud } from "../data/cloud.ts";
 import { ipv6BlocksOf, setVpcIPv6 } from "../data/ipv6.ts";
 import { rename, type Resource } from "../data/resources.ts";
-import { createVpc, planSubnets, suggestVpcBlock, type VpcOrder } from "../data/vpc-create.ts";
+import { suggestVpcBlock } from "../data/vpc-create.ts";
 import { deleteVpc, partsOf, withKind } from "../data/vpc-delete.ts";
+import { useTypedAnswer } from "../parts/answer.ts";
 import type { Form, Values } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
@@ -13,20 +15,25 @@ import { nameField, zonesOf } from "./network-fields.ts";
 
 const w = net.vpc;
 
-const orderOf = (v: Values): VpcOrder => ({
-  name: v.text("name"), cidr: v.text("cidr"), zones: v.text("zones").split(" ").filter((z) => z !== ""),
+const orderOf = (v: Values): object => ({
+  name: v.text("name"), cidr: toCIDR(v.text("cidr")), zones: v.text("zones").split(" ").filter((z) => z !== ""),
   public: v.checked("public"), private: v.checked("private"), nat: v.checked("nat"), ipv6: v.checked("ipv6"),
 });
 
 /** The subnets that the wizard will create, or why it cannot. */
+function Subnets({ order }: { order: object }): VNode | null {
+  const [subnets, wrong] = useTypedAnswer<{ name: string; cidr: string; zone: string }[]>("vpc-plan", JSON.stringify(order));
+  if (subnets === null) return wrong === null ? null : <p class="quiet">{messageOf(wrong)}</p>;
+  if (subnets.length === 0) return <p class="quiet">{w.noSubnets}</p>;
+  const rows = subnets.map((s) => <><dt>{s.name}</dt><dd>{s.cidr} <span class="faint p2">{s.zone}</span></dd></>);
+  return <><h3>{w.preview}</h3><dl class="facts details">{rows}</dl></>;
+}
+
 function preview(v: Values): VNode {
   try {
-    const subnets = planSubnets(orderOf(v));
-    if (subnets.length === 0) return <p class="quiet">{w.noSubnets}</p>;
-    const rows = subnets.map((s) => <><dt>{s.name}</dt><dd>{s.cidr} <span class="faint p2">{s.zone}</span></dd></>);
-    return <><h3>{w.preview}</h3><dl class="facts details">{rows}</dl></>;
+    return <Subnets order={orderOf(v)} />;
   } catch (e) {
-    return <p class="quiet">{e instanceof Error ? e.message : ""}</p>;
+    return <p class="quiet">{messageOf(e)}</p>;
   }
 }
 
@@ -48,7 +55,10 @@ export async function vpcWizard(): Promise<Form> {
       { kind: "check", name: "nat", label: w.nat, help: w.natHelp, when: (v) => v.checked("public") && v.checked("private") },
       { kind: "check", name: "ipv6", label: ipv6Words.block, help: ipv6Words.vpc.wizardHelp },
     ],
-    run: (v, work) => createVpc(v.region, orderOf(v), work),
+    run: async (v, work) => {
+      work.progress(net.creating(net.kinds.vpc));
+      await recipe(v.region, "vpc", orderOf(v));
+    },
   };
 }
 

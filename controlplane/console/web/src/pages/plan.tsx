@@ -1,29 +1,15 @@
 /** What the server says of a launch form while it is filled in. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { about, ec2Version, form, type Params } from "../data/api.ts";
+import { ec2Version, form, type Params } from "../data/api.ts";
 import { money } from "../data/money.ts";
+import { useTypedAnswer } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
 import { launchWords as w } from "../words/launch.ts";
 
-/** Asks about a text once the typing pauses, and keeps the answer to the newest one. */
-function useAnswer<T>(path: string, body: URLSearchParams | string): [T | null, unknown] {
-  const [got, set] = useState<[T | null, unknown]>([null, null]);
-  useEffect(() => {
-    let current = true;
-    const timer = setTimeout(() => about<T>(path, body).then((answer) => current && set([answer, null]), (e: unknown) => current && set([null, e])), 300);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [path, String(body)]);
-  return got;
-}
-
 export function Findings({ data }: { data: string }): VNode {
-  const [found] = useAnswer<readonly { line: number; text: string }[]>("user-data", data);
+  const [found] = useTypedAnswer<readonly { line: number; text: string }[]>("user-data", data);
   return <div role="status" class="stack">{found?.map((f) => <p class="error"><Mark is="warn" /><span>{w.line(f.line)}: {f.text}</span></p>)}</div>;
 }
 
@@ -50,7 +36,7 @@ interface PlanProps {
 
 /** What would be made and where, or why nothing would. */
 export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode {
-  const [made, wrong] = useAnswer<Made>(`plan/${region}`, form("RunInstances", ec2Version, params));
+  const [made, wrong] = useTypedAnswer<Made>(`plan/${region}`, form("RunInstances", ec2Version, params));
   return (
     <>
       <dl class="facts">

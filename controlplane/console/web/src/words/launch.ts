@@ -37,8 +37,7 @@ export const launchWords = {
   zone: "Zone",
   line: (n: number) => `Line ${n}`,
   go: (n: number) => `Launch ${plural(n, "instance")}`,
-  noGroup: (why: string) =>
-    `Cannot create the security group: ${why.replace(/\.$/, "")}. To use an existing group, clear “Create a security group for this launch”.`,
+  noGroup: "To use an existing group, clear “Create a security group for this launch”.",
   room: (n: number) => (n === 0 ? " (not enough free memory)" : ` (capacity for ${count(n)})`),
   region: "Region",
   iso: "ISO: install it on the Screen tab",

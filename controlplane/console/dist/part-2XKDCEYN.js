@@ -1,1 +1,0 @@
-import{c as o}from"/console/part-A6SFI33Q.js";import{d as r,f as t}from"/console/part-AOUM77DI.js";function a(s){let{rest:f}=o(),[d,u]=r([void 0,null]);return t(()=>{let e=!0;return s().then(n=>e&&u([n,null]),n=>e&&u([void 0,n])),()=>{e=!1}},[f]),d}export{a};

@@ -1,1 +1,0 @@
-import{c as m}from"/console/part-6536X2FV.js";import{Q as o,Z as t,aa as n,b as r}from"/console/part-AOUM77DI.js";function l({label:e,form:i}){let[,p,s]=n();return o(r,{children:[o(t,{of:p}),o("button",{class:"btn small",onClick:()=>s(async()=>m(await i())),children:[e,"…"]})]})}export{l as a};
