@@ -3,6 +3,7 @@ package backup
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
 	repo "github.com/micacloud/mica/imagestore/repository"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 func TestABackupIsReadBackAndBelongsToTheOperator(t *testing.T) {
@@ -38,9 +40,12 @@ func TestABackupIsReadBackAndBelongsToTheOperator(t *testing.T) {
 	})
 }
 
-func TestErrorsAreRecognizedByTheirText(t *testing.T) {
-	if !lasting(repo.ErrFull.Error()) || !lasting(repo.ErrForeign.Error()) || lasting(repo.ErrAbsent.Error()) {
+func TestErrorsOfEarlierReleasesAreRecognized(t *testing.T) {
+	if !lasting(repo.ErrFull) || !lasting(repo.ErrForeign) || lasting(repo.ErrAbsent) {
 		t.Error("the texts of the repository's errors have changed")
+	}
+	if !lasting(fmt.Errorf("save: %w", &agentpb.Error{Code: agentpb.CodeRepositoryFull, Message: "no room"})) {
+		t.Error("a code is not recognized without the former text")
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/copies"
@@ -31,7 +30,7 @@ func (r *runner) maintain(ctx context.Context, v store.View, p *model.BackupPlan
 	} else {
 		err = r.reclaim(ctx, p)
 	}
-	if err != nil && !strings.Contains(err.Error(), saysFull) { // deleting may make room
+	if err != nil && !agentpb.HasCode(err, agentpb.CodeRepositoryFull) { // deleting may make room
 		return err
 	}
 	if err = errors.Join(err, r.expire(ctx, p)); err == nil {

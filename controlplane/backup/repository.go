@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -78,15 +77,9 @@ func statesOf(key backupkey.Key, names []string) (out []backupkey.StateName) {
 	return out
 }
 
-// Errors cross the protocol as text. These are the parts of it by which callers tell them apart.
-const (
-	saysFull    = "the repository is full"
-	saysForeign = "another cloud owns the repository"
-)
-
 // lasting reports whether trying again soon is of no use.
-func lasting(message string) bool {
-	return strings.Contains(message, saysFull) || strings.Contains(message, saysForeign)
+func lasting(err error) bool {
+	return agentpb.HasCode(err, agentpb.CodeRepositoryFull, agentpb.CodeRepositoryForeign)
 }
 
 // capable returns the hosts that are up and can work on repositories, those that use the given one first.
@@ -140,7 +133,7 @@ func (s *Service) anyHost(ctx context.Context, c *agentpb.RepositoryCall) (*agen
 	}
 	for _, h := range hosts[:min(len(hosts), hostsTried)] {
 		out, err := s.on(h)(ctx, c)
-		if err == nil || ctx.Err() != nil || lasting(err.Error()) {
+		if err == nil || ctx.Err() != nil || lasting(err) {
 			return out, err
 		}
 		first = cmp.Or(first, err)

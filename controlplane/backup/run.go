@@ -74,7 +74,7 @@ func (r *runner) step(ctx context.Context) error {
 	if r.stuck.IsZero() {
 		r.stuck = time.Now()
 	}
-	if !lasting(err.Error()) && time.Since(r.stuck) < patience {
+	if !lasting(err) && time.Since(r.stuck) < patience {
 		return err
 	}
 	return r.update(ctx, "EndBackup", func(tx *store.Tx) error { return fail(tx, b.ID, err.Error()) })

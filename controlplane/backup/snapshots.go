@@ -165,7 +165,7 @@ func (r *runner) settleMoment(ctx context.Context, p *model.BackupPlan, moment [
 	for _, s := range moment {
 		h := store.Hosts.Get(r.DB.Stale(), s.Host)
 		switch {
-		case s.State == model.SnapshotError && lasting(s.Message):
+		case s.State == model.SnapshotError && lasting(errors.New(s.Message)):
 			return false, &model.BackupFailure{Tries: maxTries, Reason: s.Message}, nil
 		case s.State == model.SnapshotError:
 			return false, &model.BackupFailure{Tries: 1, Reason: s.Message}, nil

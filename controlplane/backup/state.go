@@ -101,8 +101,9 @@ func (s *Service) reclaim(ctx context.Context, p *model.BackupPlan) error {
 }
 
 func takenOver(p *model.BackupPlan) error {
-	return fmt.Errorf("%s at %s now; stop that cloud and run `mica backup on %s --take-over`, or choose another location",
-		saysForeign, p.Place, p.Place)
+	message := fmt.Sprintf("another cloud owns the repository at %s now; stop that cloud and run "+
+		"`mica backup on %s --take-over`, or choose another location", p.Place, p.Place)
+	return &agentpb.Error{Code: agentpb.CodeRepositoryForeign, Message: message}
 }
 
 // pruneStates deletes this cloud's states that no backup needs, except the newest hourly ones.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/micacloud/mica/hostagent/guest/console"
 	"github.com/micacloud/mica/hostagent/hypervisor"
+	"github.com/micacloud/mica/imagestore/repository"
 	"github.com/micacloud/mica/netplane/kernel"
 	"github.com/micacloud/mica/proto/agentpb"
 )
@@ -83,7 +84,7 @@ func (a *Agent) command(ctx context.Context, conn *grpc.ClientConn, c *agentpb.C
 		reply.Error = "unknown command: this agent is older than the server"
 	}
 	if err != nil {
-		reply.Error = err.Error()
+		reply.Error, reply.Code = err.Error(), codeOf(err)
 	}
 	select {
 	case a.replies <- reply:
@@ -259,4 +260,15 @@ func (a *Agent) explain(ctx context.Context, instance string) ([]byte, error) {
 		out.Steps = append(out.Steps, s.String())
 	}
 	return json.Marshal(out)
+}
+
+// codeOf returns the code by which a server recognizes an error, or "".
+func codeOf(err error) string {
+	switch {
+	case errors.Is(err, repository.ErrFull):
+		return agentpb.CodeRepositoryFull
+	case errors.Is(err, repository.ErrForeign):
+		return agentpb.CodeRepositoryForeign
+	}
+	return ""
 }

@@ -15,7 +15,7 @@ func Coverage[C any](r *Registry[C]) []byte {
 		"- *implemented*: the action works as in AWS and returns the same errors, as far as it applies to Mica.\n" +
 		"- *partial*: the action works, with the limits that are listed.\n" +
 		"- *stores only*: the value is stored and returned, but has no effect.\n" +
-		"- *unsupported*: the action returns `UnsupportedOperation`, as do all actions of services that are not listed here.\n\n" +
+		"- *unsupported*: the action is [refused](missing.md), as are all actions of services that are not listed here.\n\n" +
 		"If Mica does not implement a request parameter, it returns an error that names the parameter, " +
 		"unless the parameter is only descriptive or has its default value.\n" +
 		"The files in [controlplane/api/wire/gen/members](../../controlplane/api/wire/gen/members) list these parameters for each service.\n" +

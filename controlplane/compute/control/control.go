@@ -1,6 +1,5 @@
-// Package control has the loops that run on the leader alone: what must happen because
-// time passes, and what must be there before the first call. What happens because
-// somebody asked, or a host reported, is done in that very transaction.
+// Package control has the leader's loops for instances, hosts and networks. They do what is due because time passes. The
+// effects of a request or of a host's report are written in its own transaction instead.
 package control
 
 import (
@@ -51,18 +50,18 @@ func (c *Control) Loops() []reconcile.Loop {
 		{Name: "migration", Keys: migrations, Do: c.migration, Hint: hintMigration, Interval: time.Minute, Backoff: soon},
 		{Name: "drain", Keys: draining, Do: c.evacuate, Backoff: soon},
 		{Name: "hosts", Keys: reconcile.One, Do: c.index, Interval: 2 * time.Second},
-		{Name: "capacity reservation", Keys: keysOf(store.CapacityReservations, func(r *model.CapacityReservation) string { return r.ID }),
+		{Name: "capacity reservation", Keys: reconcile.Rows(store.CapacityReservations, nil),
 			Do: when("TendReservation", lifecycle.ReservationDue, func(tx *store.Tx, id string, _ time.Time) error {
 				return lifecycle.ReconcileReservation(tx, c.Placement, id)
 			})},
-		{Name: "NAT gateway", Keys: keysOf(store.NATGateways, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "instance connect endpoint", Keys: keysOf(store.ConnectEndpoints, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "load balancer node", Keys: keysOf(store.BalancerNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "VPC endpoint node", Keys: keysOf(store.EndpointNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "Client VPN target network", Keys: keysOf(store.ClientVPNNodes, func(n *model.NetworkNode) string { return n.ID }), Do: reconcileNAT},
-		{Name: "target", Keys: keysOf(store.Targets, func(t *model.Target) string { return t.ID }), Hint: hintTarget, Interval: time.Minute,
+		{Name: "NAT gateway", Keys: reconcile.Rows(store.NATGateways, nil), Do: reconcileNAT},
+		{Name: "instance connect endpoint", Keys: reconcile.Rows(store.ConnectEndpoints, nil), Do: reconcileNAT},
+		{Name: "load balancer node", Keys: reconcile.Rows(store.BalancerNodes, nil), Do: reconcileNAT},
+		{Name: "VPC endpoint node", Keys: reconcile.Rows(store.EndpointNodes, nil), Do: reconcileNAT},
+		{Name: "Client VPN target network", Keys: reconcile.Rows(store.ClientVPNNodes, nil), Do: reconcileNAT},
+		{Name: "target", Keys: reconcile.Rows(store.Targets, nil), Hint: hintTarget, Interval: time.Minute,
 			Do: when("ForgetTarget", always(balancing.Drained), func(tx *store.Tx, id string, _ time.Time) error { return balancing.TargetGone(tx, id) })},
-		{Name: "VPC peering", Keys: keysOf(store.Peerings, func(p *model.Peering) string { return p.ID }),
+		{Name: "VPC peering", Keys: reconcile.Rows(store.Peerings, nil),
 			Do: when("TendPeering", always(lifecycle.PeeringDue), func(tx *store.Tx, id string, _ time.Time) error { return lifecycle.ReconcilePeering(tx, id) })},
 		{Name: "recycle bin", Keys: func(v store.View) iter.Seq[string] { return lifecycle.Binned(v) }, Do: when("EmptyRecycleBin", always(lifecycle.LeavesBin), lifecycle.EmptyBin), Interval: 6 * time.Second},
 		{Name: "snapshot upload", Keys: uploads, Do: when("AbandonUpload", always(lifecycle.UploadDue), lifecycle.AbandonUpload), Interval: 6 * time.Second},
@@ -88,18 +87,6 @@ func when(action string, due func(r store.Reader, id string, now time.Time) time
 // always is for what is due at a time that does not depend on the present one.
 func always(due func(store.Reader, string) time.Time) func(store.Reader, string, time.Time) time.Time {
 	return func(r store.Reader, id string, _ time.Time) time.Time { return due(r, id) }
-}
-
-func keysOf[R any](t *store.Table[R], id func(R) string) func(store.View) iter.Seq[string] {
-	return func(v store.View) iter.Seq[string] {
-		return func(yield func(string) bool) {
-			for row := range t.List(v) {
-				if !yield(id(row)) {
-					return
-				}
-			}
-		}
-	}
 }
 
 func hintInstance(v store.View, w store.Write, hint func(string)) {

@@ -6,18 +6,14 @@ import (
 	"time"
 
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
 // migrations yields the boots that guests move to.
 func migrations(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for b := range store.BootsByWaiting.All(v, "incoming") {
-			if !yield(b.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Boots, store.BootsByWaiting.All(v, "incoming"), nil)
 }
 
 // migration asks for one to be cancelled that is not to be, or takes too long.
@@ -48,13 +44,7 @@ func (c *Control) migration(ctx context.Context, db store.DB, id string, now tim
 
 // draining yields the hosts that are to be emptied.
 func draining(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for h := range store.Hosts.List(v) {
-			if lifecycle.Leaving(v, h) && !yield(h.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Hosts, store.Hosts.List(v), func(h *model.Host) bool { return lifecycle.Leaving(v, h) })
 }
 
 // evacuate goes on with the emptying of a host.

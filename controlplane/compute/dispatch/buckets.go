@@ -41,7 +41,7 @@ func (s *Server) admitToBuckets(ctx context.Context, host string) error {
 		}
 	}
 	if removed(s.DB.Stale(), host) {
-		return status.Error(codes.PermissionDenied, errRemoved.Error())
+		return errRemoved.Denial()
 	}
 	return nil
 }

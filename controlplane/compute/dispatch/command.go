@@ -64,7 +64,7 @@ func (s *Server) Command(ctx context.Context, host string, c *agentpb.Command) (
 	select {
 	case r := <-reply:
 		if r.Error != "" {
-			return nil, errors.New(r.Error)
+			return nil, &agentpb.Error{Code: r.Code, Message: r.Error}
 		}
 		return r, nil
 	case <-ses.gone:

@@ -121,7 +121,9 @@ func newSession(host string, gone <-chan struct{}) *session {
 }
 
 // errRemoved is returned to a host that the operator has removed from the cluster.
-var errRemoved = errors.New("this host was removed from the cluster; it can join again with a new host ID")
+var errRemoved = &agentpb.Error{
+	Code: agentpb.CodeHostRemoved, Message: "this host was removed from the cluster; it can join again with a new host ID",
+}
 
 // ErrNoHost means that a host is not connected.
 var ErrNoHost = errors.New("the host is not connected")
@@ -140,7 +142,7 @@ func (s *Server) Session(stream agentpb.Control_SessionServer) error {
 		return err
 	}
 	if elsewhere, err := s.admit(stream.Context(), hello); errors.Is(err, errRemoved) {
-		return status.Error(codes.PermissionDenied, errRemoved.Error())
+		return errRemoved.Denial()
 	} else if err != nil {
 		return status.Errorf(codes.Unavailable, "register: %v", err)
 	} else if elsewhere != nil {
@@ -276,7 +278,7 @@ func (s *Server) send(ctx context.Context, stream agentpb.Control_SessionServer,
 			return status.Error(codes.Unavailable, "all servers have been upgraded; reconnect and send a full report")
 		}
 		if removed(s.DB.Stale(), ses.host) {
-			return status.Error(codes.PermissionDenied, errRemoved.Error())
+			return errRemoved.Denial()
 		}
 		update, from, err := all.next(host)
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"time"
 
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
@@ -15,13 +16,9 @@ func AdoptLoop(limits *Limits, regions []string) reconcile.Loop {
 	return reconcile.Loop{
 		Name: "new-quotas", Interval: 10 * time.Second,
 		Keys: func(v store.View) iter.Seq[string] {
-			return func(yield func(string) bool) {
-				for a := range store.Accounts.List(v) {
-					if v.Knows(schema.AdoptedQuotas) && a.Limited && a.QuotaSchema < v.Schema() && !yield(a.ID) {
-						return
-					}
-				}
-			}
+			return reconcile.Where(store.Accounts, store.Accounts.List(v), func(a *model.Account) bool {
+				return v.Knows(schema.AdoptedQuotas) && a.Limited && a.QuotaSchema < v.Schema()
+			})
 		},
 		Do: func(ctx context.Context, db store.DB, account string, _ time.Time) (time.Duration, error) {
 			return 0, db.Update(ctx, store.Meta{Action: "AdoptQuotas", Actor: "control"}, func(tx *store.Tx) error {

@@ -1,6 +1,5 @@
-// Package quota knows what an account may have in a region: EC2's default, what the operator
-// set for the whole cloud, or what an account was granted. Who makes a thing counts it and asks
-// here; Service Quotas' API and `mica quota` show the same.
+// Package quota knows an account's limits in a region: EC2's default, the operator's setting for the cloud, or a grant.
+// The code that creates a resource counts the existing ones and asks here. Service Quotas and `mica quota` show the same.
 package quota
 
 import (

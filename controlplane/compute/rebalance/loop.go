@@ -123,13 +123,7 @@ func withOutcome(r store.Reader, m model.RebalanceMove, now time.Time) model.Reb
 }
 
 func openMoves(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for m := range store.RebalanceMoves.List(v) {
-			if m.Ended.IsZero() && !yield(m.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.RebalanceMoves, store.RebalanceMoves.List(v), func(m *model.RebalanceMove) bool { return m.Ended.IsZero() })
 }
 
 func hintOutcome(_ store.View, w store.Write, hint func(string)) {

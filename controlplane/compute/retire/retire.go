@@ -99,13 +99,7 @@ func Loop(hosts Hosts, policy scheduler.Policy) reconcile.Loop {
 }
 
 func retiring(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for h := range store.Hosts.List(v) {
-			if h.Retiring && !yield(h.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Hosts, store.Hosts.List(v), func(h *model.Host) bool { return h.Retiring })
 }
 
 // step is one look at a retiring host.

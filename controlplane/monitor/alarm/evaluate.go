@@ -12,6 +12,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 )
 
@@ -26,13 +27,7 @@ const lag = 5 * time.Second
 
 // Keys yields all alarms.
 func (e *Evaluator) Keys(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for a := range store.Alarms.List(v) {
-			if !yield(a.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Alarms, store.Alarms.List(v), nil)
 }
 
 // Hint passes on alarms with new settings, and the composite ones of an alarm that changed.

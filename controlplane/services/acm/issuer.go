@@ -51,13 +51,7 @@ func (s *issuer) loop() reconcile.Loop {
 }
 
 func requests(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for req := range store.CertificateRequests.List(v) {
-			if !yield(req.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.CertificateRequests, store.CertificateRequests.List(v), nil)
 }
 
 func hintRequests(v store.View, w store.Write, hint func(string)) {

@@ -132,8 +132,7 @@ func explainFailure(err error) string {
 	if !ok {
 		return err.Error()
 	}
-	// EC2 reports a refused SSM parameter as an invalid value, so the status does not always tell.
-	if e.Status != http.StatusForbidden && !strings.Contains(e.Message, "is not authorized") {
+	if e.Status != http.StatusForbidden && !e.Denied {
 		return e.Message
 	}
 	why, _, _ := strings.Cut(e.Message, " Encoded authorization failure message:")

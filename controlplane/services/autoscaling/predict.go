@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/autoscaling"
 	"github.com/micacloud/mica/controlplane/monitor/metric"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/ptr"
 )
@@ -116,13 +117,7 @@ func (h *history) forecast(ctx context.Context, hour time.Time) (load float64, c
 
 // Keys yields the groups that have a predictive policy.
 func (Forecaster) Keys(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for g := range store.ScalingGroups.List(v) {
-			if len(predictive(g)) > 0 && !yield(g.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.ScalingGroups, store.ScalingGroups.List(v), func(g *model.ScalingGroup) bool { return len(predictive(g)) > 0 })
 }
 
 // predictive returns the requests that made a group's predictive policies.

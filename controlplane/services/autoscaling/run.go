@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/autoscaling/rules"
 	"github.com/micacloud/mica/controlplane/services/kit"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
@@ -28,13 +29,7 @@ var meta = store.Meta{Action: "AutoScaling", Actor: principal}
 
 // Keys yields all groups.
 func (r *Runner) Keys(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for g := range store.ScalingGroups.List(v) {
-			if !yield(g.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.ScalingGroups, store.ScalingGroups.List(v), nil)
 }
 
 // Hint passes on the group of a row that was written.

@@ -1,6 +1,7 @@
 package ec2
 
 import (
+	"net/http"
 	"strings"
 
 	"github.com/micacloud/mica/controlplane/api/action"
@@ -23,7 +24,10 @@ func (a *API) launchImage(c *action.Call, id string) (*model.Image, error) {
 	}
 	value, err := a.env.Parameter(c, name)
 	if refusal := apierr.From(err); err != nil && refusal.Status < 500 {
-		return nil, apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s", apierr.Clip(name), refusal.Message)
+		invalid := apierr.New("InvalidParameterValue", "The image cannot be resolved from the parameter '%s': %s",
+			apierr.Clip(name), refusal.Message)
+		invalid.Denied = refusal.Status == http.StatusForbidden || strings.HasPrefix(refusal.Code, "AccessDenied")
+		return nil, invalid
 	}
 	if err != nil {
 		return nil, err

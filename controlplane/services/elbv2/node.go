@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/controlplane/state/reconcile"
 	"github.com/micacloud/mica/controlplane/state/schema"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
@@ -87,13 +88,9 @@ func (nodes Nodes) add(tx *store.Tx, b *model.LoadBalancer, s model.BalancerSubn
 
 // Keys yields the load balancers without nodes, which were made before schema 5.
 func (Nodes) Keys(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for b := range store.LoadBalancers.List(v) {
-			if v.Knows(schema.BalancerNodes) && !store.BalancerNodesByBalancer.Has(v, b.ID) && !yield(b.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.LoadBalancers, store.LoadBalancers.List(v), func(b *model.LoadBalancer) bool {
+		return v.Knows(schema.BalancerNodes) && !store.BalancerNodesByBalancer.Has(v, b.ID)
+	})
 }
 
 // Do gives one of them its nodes.

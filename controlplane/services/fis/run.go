@@ -33,13 +33,7 @@ func (a *api) runLoop() reconcile.Loop {
 		Name: "experiment", Do: a.advance, Interval: 5 * time.Second, Workers: 4,
 		Account: store.Experiments.Account, Timeout: time.Minute,
 		Keys: func(v store.View) iter.Seq[string] {
-			return func(yield func(string) bool) {
-				for e := range store.ExperimentsByActive.Prefix(v, "") {
-					if !yield(e.ID) {
-						return
-					}
-				}
-			}
+			return reconcile.Where(store.Experiments, store.ExperimentsByActive.Prefix(v, ""), nil)
 		},
 		Hint: func(v store.View, w store.Write, hint func(string)) {
 			if _, e, _ := store.Experiments.In(w); e != nil && e.Active() {

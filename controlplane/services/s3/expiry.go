@@ -24,13 +24,7 @@ func (a *API) expiryLoop() reconcile.Loop {
 		Name: "bucket-lifecycle", Interval: time.Hour, Workers: 2,
 		Account: store.Buckets.Account, Timeout: day, Backoff: backoff.Between(time.Minute, time.Hour),
 		Keys: func(v store.View) iter.Seq[string] {
-			return func(yield func(string) bool) {
-				for b := range store.Buckets.List(v) {
-					if len(b.Lifecycle) > 0 && !yield(b.Name) {
-						return
-					}
-				}
-			}
+			return reconcile.Where(store.Buckets, store.Buckets.List(v), func(b *model.Bucket) bool { return len(b.Lifecycle) > 0 })
 		},
 		Do: a.expire,
 	}

@@ -50,3 +50,23 @@ func Every(name string, pause, longest time.Duration, step func(context.Context)
 
 // One is the Keys of a loop that has a single key.
 func One(store.View) iter.Seq[string] { return func(yield func(string) bool) { yield("all") } }
+
+// Where yields the keys of some rows of a table that meet a condition. A nil condition selects all of them.
+//
+//go:noinline
+func Where[R any](t *store.Table[R], rows iter.Seq[R], wanted func(R) bool) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for row := range rows {
+			if (wanted == nil || wanted(row)) && !yield(t.KeyOf(row)) {
+				return
+			}
+		}
+	}
+}
+
+// Rows returns the Keys of a loop over a table's rows that meet a condition. A nil condition selects all rows.
+//
+//go:noinline
+func Rows[R any](t *store.Table[R], wanted func(R) bool) func(store.View) iter.Seq[string] {
+	return func(v store.View) iter.Seq[string] { return Where(t, t.List(v), wanted) }
+}

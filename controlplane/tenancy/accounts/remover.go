@@ -40,13 +40,7 @@ func (r *Remover) Loop() reconcile.Loop {
 }
 
 func removing(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for a := range store.Accounts.List(v) {
-			if a.Removing() && !yield(a.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Accounts, store.Accounts.List(v), func(a *model.Account) bool { return a.Removing() })
 }
 
 func hintAccount(_ store.View, w store.Write, hint func(string)) {

@@ -23,13 +23,9 @@ func Loop() reconcile.Loop {
 }
 
 func waitingClasses(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for c := range store.Classes.List(v) {
-			if (c.Deleting || !c.Ended && !c.Ends.IsZero()) && !yield(c.Name) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Classes, store.Classes.List(v), func(c *model.Class) bool {
+		return c.Deleting || !c.Ended && !c.Ends.IsZero()
+	})
 }
 
 func advance(ctx context.Context, db store.DB, name string, now time.Time) (time.Duration, error) {

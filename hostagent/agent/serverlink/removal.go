@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"strings"
 	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
 	"github.com/micacloud/mica/internal/crypto/pki"
+	"github.com/micacloud/mica/proto/agentpb"
 )
 
 // probing bounds how long WasRemoved waits for a server.
@@ -31,7 +31,7 @@ func (u *Link) Removed(err error) string {
 // certificate, which means the same unless the certificate has ended and can be renewed.
 func (u *Link) saysRemoved(err error) bool {
 	for _, e := range flat(err) {
-		if s, ok := status.FromError(e); ok && s.Code() == codes.PermissionDenied && strings.Contains(s.Message(), "removed from the cluster") {
+		if status.Code(e) == codes.PermissionDenied && agentpb.HasCode(e, agentpb.CodeHostRemoved) {
 			return true
 		}
 	}

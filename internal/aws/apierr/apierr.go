@@ -17,6 +17,8 @@ type Error struct {
 	// Cause is what the operator's log has besides, and clients must not see: what an
 	// account's call met of others' things. An error that has one is logged.
 	Cause string
+	// Denied says that a permission was missing, where AWS reports that with the code of an invalid value.
+	Denied bool `json:"-"`
 }
 
 // Error implements error. It is for logs: clients get Code and Message.

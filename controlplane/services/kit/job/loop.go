@@ -25,13 +25,7 @@ func (e *Engine) Loops() []reconcile.Loop {
 }
 
 func active(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for j := range store.Jobs.List(v) {
-			if j.Active() && !yield(j.ID) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Jobs, store.Jobs.List(v), func(j *model.Job) bool { return j.Active() })
 }
 
 func hint(_ store.View, w store.Write, hint func(string)) {

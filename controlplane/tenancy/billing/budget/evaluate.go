@@ -83,13 +83,9 @@ func Loop(operator string) reconcile.Loop {
 
 // activeKeys yields the budgets that can have an effect.
 func activeKeys(v store.View) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		for b := range store.Budgets.List(v) {
-			if (b.Stops || len(b.Notifications) > 0) && !yield(store.Key(b.Account, b.Name)) {
-				return
-			}
-		}
-	}
+	return reconcile.Where(store.Budgets, store.Budgets.List(v), func(b *model.Budget) bool {
+		return b.Stops || len(b.Notifications) > 0
+	})
 }
 
 func evaluate(tx *store.Tx, key, operator string) error {
