@@ -104,7 +104,7 @@ func TestNewsOfAnAccount(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	hear := func() news {
+	hear := func() News {
 		wrote, known := follow.Next()
 		return newsOf(follow.View(), wrote, known, "a")
 	}

@@ -25,8 +25,8 @@ const (
 	told = 100
 )
 
-// news is what a page hears: ids of instances that changed, and whether anything else of the account's did.
-type news struct {
+// News is what a page hears: ids of instances that changed, and whether anything else of the account's did.
+type News struct {
 	Instances []string `json:"instances,omitempty"`
 	Many      bool     `json:"many,omitempty"` // too many to name
 	Rest      bool     `json:"rest,omitempty"`
@@ -83,9 +83,9 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 }
 
 // newsOf finds an account's part in what was written.
-func newsOf(v store.View, wrote []store.Write, known bool, account string) (n news) {
+func newsOf(v store.View, wrote []store.Write, known bool, account string) (n News) {
 	if !known {
-		return news{Many: true, Rest: true}
+		return News{Many: true, Rest: true}
 	}
 	seen := map[string]bool{}
 	for _, w := range wrote {
@@ -191,8 +191,8 @@ func (c *Console) listsInstances(r *http.Request, region string) bool {
 	}) == nil
 }
 
-// start is an instance's last start.
-type start struct {
+// LastStart is an instance's last start.
+type LastStart struct {
 	At    time.Time         `json:"at"`
 	Steps []model.BootEvent `json:"steps"`
 }
@@ -205,7 +205,7 @@ func (c *Console) lastStart(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	v := c.cfg.DB.Stale()
-	out := start{Steps: []model.BootEvent{}}
+	out := LastStart{Steps: []model.BootEvent{}}
 	if i := store.Instances.Get(v, id); i != nil {
 		if b := lifecycle.Boot(v, i); b != nil {
 			out.At, out.Steps = b.Created, slices.Clone(b.Steps)

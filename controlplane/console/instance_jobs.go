@@ -11,8 +11,8 @@ import (
 // jobShown is how long an instance's page shows the result of a job that the user does not dismiss.
 const jobShown = 24 * time.Hour
 
-// instanceJob is a rollback or a clone as an instance's page shows it.
-type instanceJob struct {
+// InstanceJob is a rollback or a clone as an instance's page shows it.
+type InstanceJob struct {
 	ID     string `json:"id"`
 	Kind   string `json:"kind"` // rollback or clone
 	Name   string `json:"name"` // of the rollback's snapshot, or of the clone
@@ -43,12 +43,12 @@ func startClone(r *http.Request, client instancesnapshot.Client, in snapshotRequ
 
 // shownJobs picks from an instance's jobs, which come newest first: all that are running, and the user's latest result of each
 // kind. The oldest is first in the result.
-func shownJobs(all []*instancesnapshot.Job, now time.Time) []instanceJob {
-	out, superseded := []instanceJob{}, map[string]bool{}
+func shownJobs(all []*instancesnapshot.Job, now time.Time) []InstanceJob {
+	out, superseded := []InstanceJob{}, map[string]bool{}
 	for _, j := range all {
 		done := !j.Ended.IsZero()
 		if !done || j.Own && !superseded[j.Kind] && now.Sub(j.Ended) <= jobShown {
-			out = append([]instanceJob{{j.ID, j.Kind, j.Name, j.Progress, done, j.Error, j.Result}}, out...)
+			out = append([]InstanceJob{{j.ID, j.Kind, j.Name, j.Progress, done, j.Error, j.Result}}, out...)
 		}
 		superseded[j.Kind] = superseded[j.Kind] || j.Own
 	}

@@ -20,8 +20,8 @@ type Preview interface {
 	Launch(ctx context.Context, v store.View, who action.Identity, form url.Values) ([]store.Change, error)
 }
 
-// plan is what a launch would make.
-type plan struct {
+// LaunchPlan is what a launch would make.
+type LaunchPlan struct {
 	Instances int         `json:"instances"`
 	Volumes   int         `json:"volumes"`
 	GiB       int         `json:"gib"`
@@ -78,8 +78,8 @@ func (c *Console) planLaunch(w http.ResponseWriter, r *http.Request) {
 	answer(w, planOf(v, changes, c.isOperator(s)))
 }
 
-func planOf(v store.View, changes []store.Change, operator bool) plan {
-	p := plan{Hosts: map[string]int{}, Price: priceOf(price.Current(v), changes)}
+func planOf(v store.View, changes []store.Change, operator bool) LaunchPlan {
+	p := LaunchPlan{Hosts: map[string]int{}, Price: priceOf(price.Current(v), changes)}
 	for _, change := range changes {
 		if change.Before != nil {
 			continue

@@ -19,8 +19,8 @@ const (
 	mostNamed = 20
 )
 
-// reachEnd is what others reach, or not: instances that are alike, or the internet, which has none.
-type reachEnd struct {
+// ReachEnd is what others reach, or not: instances that are alike, or the internet, which has none.
+type ReachEnd struct {
 	VPC       string   `json:"vpc,omitempty"`
 	Subnet    string   `json:"subnet,omitempty"`
 	Groups    []string `json:"groups,omitempty"` // names
@@ -30,9 +30,9 @@ type reachEnd struct {
 	ids []string
 }
 
-// reaches is who reaches whom.
-type reaches struct {
-	Ends []reachEnd `json:"ends"`
+// Reaches is who reaches whom.
+type Reaches struct {
+	Ends []ReachEnd `json:"ends"`
 	Left int        `json:"left"` // instances that are in none of Ends
 	// Ways has a row for each of Ends as the source: empty where a packet arrives, else EC2's code of why it does
 	// not; "-" where there is nothing to ask.
@@ -64,14 +64,14 @@ func (c *Console) whoReaches(w http.ResponseWriter, r *http.Request) {
 	answer(w, reachesIn(c.cfg.DB.Stale(), of(r).Account, region, model.Header{Protocol: protocol, ToPort: port}))
 }
 
-func reachesIn(v store.Reader, account, region string, h model.Header) reaches {
-	out := reaches{Ends: []reachEnd{}, Ways: [][]string{}}
+func reachesIn(v store.Reader, account, region string, h model.Header) Reaches {
+	out := Reaches{Ends: []ReachEnd{}, Ways: [][]string{}}
 	alike := reach.AlikeIn(v, account, region)
 	for _, a := range alike[min(mostEnds, len(alike)):] {
 		out.Left += len(a.Instances)
 	}
 	for _, a := range alike[:min(mostEnds, len(alike))] {
-		e := reachEnd{VPC: a.VPC, Subnet: a.Subnet, Instances: a.Instances[:min(mostNamed, len(a.Instances))], Count: len(a.Instances), ids: a.Instances}
+		e := ReachEnd{VPC: a.VPC, Subnet: a.Subnet, Instances: a.Instances[:min(mostNamed, len(a.Instances))], Count: len(a.Instances), ids: a.Instances}
 		for _, id := range a.Groups {
 			if g := store.SecurityGroups.Get(v, id); g != nil {
 				e.Groups = append(e.Groups, g.Name)
@@ -79,7 +79,7 @@ func reachesIn(v store.Reader, account, region string, h model.Header) reaches {
 		}
 		out.Ends = append(out.Ends, e)
 	}
-	slices.SortStableFunc(out.Ends, func(x, y reachEnd) int { // neighbours stand together
+	slices.SortStableFunc(out.Ends, func(x, y ReachEnd) int { // neighbours stand together
 		return slices.Compare([]string{x.VPC, x.Subnet}, []string{y.VPC, y.Subnet})
 	})
 	gateways := map[string]string{} // by VPC
@@ -87,7 +87,7 @@ func reachesIn(v store.Reader, account, region string, h model.Header) reaches {
 		gateways[g.VPC] = g.ID
 	}
 	if len(out.Ends) > 0 {
-		out.Ends = slices.Insert(out.Ends, 0, reachEnd{})
+		out.Ends = slices.Insert(out.Ends, 0, ReachEnd{})
 	}
 	for _, from := range out.Ends {
 		row := make([]string, 0, len(out.Ends))
@@ -99,7 +99,7 @@ func reachesIn(v store.Reader, account, region string, h model.Header) reaches {
 	return out
 }
 
-func wayOf(v store.Reader, from, to reachEnd, gateways map[string]string, h model.Header) string {
+func wayOf(v store.Reader, from, to ReachEnd, gateways map[string]string, h model.Header) string {
 	source, target := gateways[to.VPC], gateways[from.VPC]
 	if from.Count > 0 {
 		source = from.ids[0]

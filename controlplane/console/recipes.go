@@ -135,21 +135,21 @@ func (running *runningRecipes) end(account string) {
 	}
 }
 
-// pageLaunch has RunInstances as a form, which the page also sends for its plan.
-type pageLaunch struct {
+// PageLaunch has RunInstances as a form, which the page also sends for its plan.
+type PageLaunch struct {
 	recipe.LaunchOptions
 	Form string `json:"form"`
 }
 
-// launched is the result of a launch.
-type launched struct {
+// Launched is the result of a launch.
+type Launched struct {
 	IDs     []string `json:"ids"`
 	Unnamed string   `json:"unnamed"` // why not all instances have their own name
 }
 
 func (c *Console) launch(
-	ctx context.Context, api *client.Client, o pageLaunch, progress func(string),
-) (out launched, _ error) {
+	ctx context.Context, api *client.Client, o PageLaunch, progress func(string),
+) (out Launched, _ error) {
 	form, err := url.ParseQuery(o.Form)
 	if err != nil {
 		return out, err

@@ -89,9 +89,18 @@ func of(r *http.Request) *session { return r.Context().Value(sessionKey{}).(*ses
 // isOperator reports whether hosts are this user's to see.
 func (c *Console) isOperator(s *session) bool { return s.Account == c.cfg.Account && s.User == "root" }
 
-// welcome is what a page receives about who is signed in.
+// Welcome is what a page receives about who is signed in.
+type Welcome struct {
+	Account  string    `json:"account"`
+	User     string    `json:"user"`
+	Ends     time.Time `json:"ends"`
+	Regions  []string  `json:"regions"`
+	Operator bool      `json:"operator"`
+	Visit    *Visit    `json:"visit,omitempty"` // while the operator is in a student's account
+}
+
 func (c *Console) welcome(w http.ResponseWriter, s *session) {
-	answer(w, map[string]any{"account": s.Account, "user": s.User, "ends": s.Ends, "regions": c.cfg.Regions, "operator": c.isOperator(s)})
+	answer(w, Welcome{Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Operator: c.isOperator(s)})
 }
 
 func (c *Console) who(w http.ResponseWriter, r *http.Request) {

@@ -94,8 +94,8 @@ func (c *Console) keep(ctx context.Context, s model.ConsoleSession) error {
 	return err
 }
 
-// listedSession is a session as its user sees it.
-type listedSession struct {
+// ListedSession is a session as its user sees it.
+type ListedSession struct {
 	ID     string    `json:"id"`
 	Issued time.Time `json:"issued"`
 	Ends   time.Time `json:"ends"`
@@ -106,13 +106,13 @@ type listedSession struct {
 
 // listSessions lists where a user is signed in.
 func (c *Console) listSessions(w http.ResponseWriter, r *http.Request) {
-	me, out := of(r), []listedSession{}
+	me, out := of(r), []ListedSession{}
 	for s := range store.ConsoleSessionsByUser.All(c.cfg.DB.Stale(), store.Key(me.Account, me.User)) {
 		if !s.Ended && c.cfg.Now().Before(s.Ends) {
-			out = append(out, listedSession{s.ID, s.Issued, s.Ends, s.From, s.Agent, s.ID == me.AccessKey})
+			out = append(out, ListedSession{s.ID, s.Issued, s.Ends, s.From, s.Agent, s.ID == me.AccessKey})
 		}
 	}
-	slices.SortFunc(out, func(x, y listedSession) int { return y.Issued.Compare(x.Issued) })
+	slices.SortFunc(out, func(x, y ListedSession) int { return y.Issued.Compare(x.Issued) })
 	answer(w, out)
 }
 

@@ -14,8 +14,8 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 )
 
-// finding is something in user data that cloud-init would stumble over. It is advice: the launch is not refused for it.
-type finding struct {
+// Finding is something in user data that cloud-init would stumble over. It is advice: the launch is not refused for it.
+type Finding struct {
 	Line int    `json:"line"`
 	Text string `json:"text"`
 }
@@ -29,7 +29,7 @@ func checkUserData(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	answer(w, append([]finding{}, findingsIn(string(text))...))
+	answer(w, append([]Finding{}, findingsIn(string(text))...))
 }
 
 var (
@@ -39,10 +39,10 @@ var (
 	otherFormats = regexp.MustCompile(`(?i)^(#include|#cloud-boothook|#part-handler|#cloud-config-|## *template: *jinja|content-type:|mime-version:)`)
 )
 
-func findingsIn(text string) []finding {
+func findingsIn(text string) []Finding {
 	switch begins := strings.TrimLeft(text, " \t\r\n"); {
 	case len(text) > largestUserData:
-		return []finding{{1, "User data is limited to 16,384 bytes."}}
+		return []Finding{{1, "User data is limited to 16,384 bytes."}}
 	case begins == "" || otherFormats.MatchString(begins):
 		return nil
 	case strings.HasPrefix(strings.ToLower(begins), "#cloud-config"):
@@ -50,15 +50,15 @@ func findingsIn(text string) []finding {
 	case strings.HasPrefix(text, "#!"):
 		return inScript(text)
 	case strings.HasPrefix(begins, "#!"):
-		return []finding{{1, "A script runs only if it starts with #!. Remove everything before it."}}
+		return []Finding{{1, "A script runs only if it starts with #!. Remove everything before it."}}
 	}
-	return []finding{{1, "cloud-init ignores this user data. Start it with #cloud-config, or with #!/bin/sh for a script."}}
+	return []Finding{{1, "cloud-init ignores this user data. Start it with #cloud-config, or with #!/bin/sh for a script."}}
 }
 
-func inScript(text string) []finding {
+func inScript(text string) []Finding {
 	m := shebang.FindStringSubmatch(text)
 	if m == nil {
-		return []finding{{1, "#! must be followed by an interpreter, such as /bin/sh."}}
+		return []Finding{{1, "#! must be followed by an interpreter, such as /bin/sh."}}
 	}
 	language, known := map[string]syntax.LangVariant{"sh": syntax.LangPOSIX, "dash": syntax.LangPOSIX, "bash": syntax.LangBash}[m[1]]
 	if !known {
@@ -66,10 +66,10 @@ func inScript(text string) []finding {
 	}
 	_, err := syntax.NewParser(syntax.Variant(language)).Parse(strings.NewReader(text), "")
 	if e, ok := errors.AsType[syntax.ParseError](err); ok {
-		return []finding{{int(e.Pos.Line()), e.Text}}
+		return []Finding{{int(e.Pos.Line()), e.Text}}
 	}
 	if e, ok := errors.AsType[syntax.LangError](err); ok {
-		return []finding{{int(e.Pos.Line()), fmt.Sprintf("Not every sh supports %s. Start the script with #!/bin/bash.", e.Feature)}}
+		return []Finding{{int(e.Pos.Line()), fmt.Sprintf("Not every sh supports %s. Start the script with #!/bin/bash.", e.Feature)}}
 	}
 	return nil
 }
@@ -82,36 +82,36 @@ var cloudConfigKeys = strings.Fields(`apt bootcmd ca_certs chpasswd disable_root
 // cloudConfigLists are the keys whose value is a list.
 var cloudConfigLists = []string{"bootcmd", "mounts", "packages", "runcmd", "ssh_authorized_keys", "write_files"}
 
-func inCloudConfig(text string) (out []finding) {
+func inCloudConfig(text string) (out []Finding) {
 	var doc yaml.Node
 	if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
 		if m := yamlLine.FindStringSubmatch(err.Error()); m != nil {
 			line, _ := strconv.Atoi(m[1])
-			return []finding{{line, "Invalid YAML: " + m[2]}}
+			return []Finding{{line, "Invalid YAML: " + m[2]}}
 		}
-		return []finding{{1, err.Error()}}
+		return []Finding{{1, err.Error()}}
 	}
 	if len(doc.Content) == 0 || doc.Content[0].Tag == "!!null" {
 		return nil
 	}
 	root := doc.Content[0]
 	if root.Kind != yaml.MappingNode {
-		return []finding{{root.Line, "cloud-config must be a mapping of keys to values, such as packages: [nginx]."}}
+		return []Finding{{root.Line, "cloud-config must be a mapping of keys to values, such as packages: [nginx]."}}
 	}
 	seen := map[string]bool{}
 	for pair := range slices.Chunk(root.Content, 2) {
 		key, value := pair[0], pair[1]
 		switch meant := slipFor(key.Value); {
 		case seen[key.Value]:
-			out = append(out, finding{key.Line, key.Value + " appears more than once. Only the last value is used."})
+			out = append(out, Finding{key.Line, key.Value + " appears more than once. Only the last value is used."})
 		case meant != "":
-			out = append(out, finding{key.Line, fmt.Sprintf("Unknown cloud-config key %s. Did you mean %s?", key.Value, meant)})
+			out = append(out, Finding{key.Line, fmt.Sprintf("Unknown cloud-config key %s. Did you mean %s?", key.Value, meant)})
 		case slices.Contains(cloudConfigLists, key.Value) && (value.Kind == yaml.ScalarNode || value.Kind == yaml.MappingNode):
-			out = append(out, finding{key.Line, key.Value + " must be a list. Start each item with a dash."})
+			out = append(out, Finding{key.Line, key.Value + " must be a list. Start each item with a dash."})
 		case key.Value == "runcmd" || key.Value == "bootcmd":
 			for _, command := range value.Content {
 				if command.Kind == yaml.MappingNode {
-					out = append(out, finding{command.Line, "YAML treats a colon followed by a space as a mapping. Put this command in quotes."})
+					out = append(out, Finding{command.Line, "YAML treats a colon followed by a space as a mapping. Put this command in quotes."})
 				}
 			}
 		}

@@ -110,14 +110,19 @@ func setVisitCookie(w http.ResponseWriter, r *http.Request, value string, second
 	http.SetCookie(w, visit)
 }
 
+// Visit is what the banner shows about the student whose account the operator is in.
+type Visit struct {
+	Class       string `json:"class"`
+	Name        string `json:"name"`
+	AccountName string `json:"account_name"`
+}
+
 // describeVisit answers like welcome, and adds what the banner shows.
 func (c *Console) describeVisit(w http.ResponseWriter, s *session) {
 	v := c.cfg.DB.Stale()
 	member, account := ptr.Val(store.ClassMembers.Get(v, s.Account)), ptr.Val(store.Accounts.Get(v, s.Account))
-	answer(w, map[string]any{
-		"account": s.Account, "user": s.User, "ends": s.Ends, "regions": c.cfg.Regions, "operator": false,
-		"visit": map[string]string{"class": member.Class, "name": member.Student.Name, "account_name": account.Name},
-	})
+	visit := &Visit{Class: member.Class, Name: member.Student.Name, AccountName: account.Name}
+	answer(w, Welcome{Account: s.Account, User: s.User, Ends: s.Ends, Regions: c.cfg.Regions, Visit: visit})
 }
 
 // recordVisit adds an event to the audit trails of both accounts.

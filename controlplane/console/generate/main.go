@@ -1,6 +1,6 @@
-// Generate makes dist of what is in web: run it by `make generate`. It needs npm for the packages that the
-// pages use, by their lock file; whoever builds or installs Mica needs neither, as dist is kept. With -check
-// it writes nothing, checks the types, and says whether dist is what it would make.
+// Generate writes the pages' types of the server's JSON, and bundles web into dist. Run it with `make generate`.
+// It needs npm for the packages in the lock file. Building Mica needs neither, because dist is committed.
+// With -check it writes nothing. It checks the pages' imports and types, and that the generated files are current.
 package main
 
 import (
@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,25 +36,30 @@ const page = `<!doctype html>
 var imported = regexp.MustCompile(`(?:from|import)"(/console/part-\w+\.js)"`)
 
 func main() {
-	check := flag.Bool("check", false, "check the types and verify that dist is up to date, without writing")
+	check := flag.Bool("check", false, "check the pages and verify that the generated files are current")
 	flag.Parse()
-	err := packages()
-	if err == nil && *check {
-		err = types()
-	}
-	var files map[string][]byte
-	if err == nil {
-		files, err = bundle()
-	}
-	if err == nil && *check {
-		err = same(files)
-	} else if err == nil {
-		err = write(files)
-	}
-	if err != nil {
+	if err := run(*check); err != nil {
 		fmt.Fprintln(os.Stderr, "console:", err)
 		os.Exit(1)
 	}
+}
+
+func run(check bool) error {
+	if err := packages(); err != nil {
+		return err
+	}
+
+	files, err := bundle()
+	if err != nil {
+		return err
+	}
+	// The bundle does not depend on this file, because the pages import only types from it.
+	files["web/src/data/types.gen.ts"] = typeScript(reflect.TypeFor[roots]())
+
+	if !check {
+		return write(files)
+	}
+	return errors.Join(same(files), checkCycles(os.DirFS("web/src")), checkTypes())
 }
 
 // bundle returns the files of dist, and NOTICE with the licences of what is in them.
@@ -112,14 +118,14 @@ func same(files map[string][]byte) error {
 			return fmt.Errorf("%s is out of date: run make generate", name)
 		}
 	}
-	if len(have) != len(files)-1 {
+	if slices.ContainsFunc(have, func(name string) bool { return files[name] == nil }) {
 		return errors.New("dist contains stale files: run make generate")
 	}
 	return nil
 }
 
-// types checks the pages' types.
-func types() error {
+// checkTypes runs the TypeScript compiler on the pages.
+func checkTypes() error {
 	tsc := exec.Command("node", "node_modules/typescript/bin/tsc", "-p", ".")
 	tsc.Dir, tsc.Stdout, tsc.Stderr = "web", os.Stderr, os.Stderr
 	if err := tsc.Run(); err != nil {

@@ -73,7 +73,7 @@ export function Frame({ title, command, children }: Props): VNode {
           {s?.operator === true && place("/hosts", words.places.hosts, c.hosts.length)}
           {[...operators, ...last].map((p) => place(`/${p}`, words.places[p], 0, "more"))}
         </ul>
-        <div class="foot">{s !== null && s.regions.length > 1 && `Showing ${s.regions.length} regions`}</div>
+        <div class="foot">{c.regions.length > 1 && `Showing ${c.regions.length} regions`}</div>
       </nav>
       <header class="bar">
         <form class="finding" role="search" onSubmit={search}>

@@ -1,24 +1,7 @@
 /** Accounts and their quotas, through the operator's API. */
-import type { AccountStatus } from "./account-state.ts";
-import { Failure, done, json, messageOf } from "./api.ts";
-import { runLimitsCommand, type RunLimits } from "./auto-stop.ts";
-import { quoted } from "./tools.ts";
-
-export interface Quota { readonly name: string; readonly limit: number; readonly used?: number }
-
-/** An account's main quotas in one region. */
-export interface Usage extends AccountStatus, RunLimits {
-  readonly created: string;
-  readonly instances: number;
-  readonly vcpus: Quota;
-  readonly memory: Quota;
-  /** The volume type that is closest to its quota. `volumes` is the total of all types. */
-  readonly storage: Quota;
-  readonly volumes: Quota;
-  readonly devices: Quota;
-  readonly snapshot_size: Quota;
-  readonly snapshots: Quota;
-}
+import { Failure, done, json, messageOf, quoted } from "./api.ts";
+import { runLimitsCommand } from "./auto-stop.ts";
+import type { AccountUsage, NewAccount, Quota } from "./types.gen.ts";
 
 /** Limits by quota name. A name that ends in "*" stands for all quotas with that prefix. */
 export type Limits = Readonly<Record<string, number>>;
@@ -26,7 +9,7 @@ export type Limits = Readonly<Record<string, number>>;
 /** The limit that stands for no limit. */
 export const unlimited = 1e9;
 
-export const listUsage = (region = ""): Promise<Usage[]> => json(`operator/accounts/usage?${new URLSearchParams({ region })}`);
+export const listUsage = (region = ""): Promise<AccountUsage[]> => json(`operator/accounts/usage?${new URLSearchParams({ region })}`);
 export const listQuotas = (account: string, region: string): Promise<Quota[]> => json(`operator/quotas?${new URLSearchParams({ account, region })}`);
 
 function quotaCommands(account: string, limits: Limits, flags = ""): string[] {
@@ -50,33 +33,29 @@ export function parseNames(text: string): string[] {
     .filter((name) => name !== "");
 }
 
-export interface Created { readonly name: string; readonly id: string; readonly administrator: string; readonly password: string }
-
 /** An account whose request failed. `outcome` says whether it exists anyway, because only the answer was lost. */
 export interface NotCreated { readonly name: string; readonly reason: string; readonly outcome: "refused" | "exists" | "unknown" | "skipped" }
-
-interface Options extends RunLimits { readonly quotas: Limits; readonly administrator: string; readonly must_reset: boolean }
 
 /**
  * Creates accounts one by one. The server creates each account with its quotas and its user in one transaction. A refused
  * name does not stop the others. Any other failure does, because the same failure would follow.
  */
-export async function createAccounts(names: readonly string[], options: Options, step: (n: number) => void): Promise<[Created[], NotCreated[]]> {
-  const created: Created[] = [], failed: NotCreated[] = [];
+export async function createAccounts(names: readonly string[], options: Omit<NewAccount, "name">, step: (n: number) => void): Promise<[NewAccount[], NotCreated[]]> {
+  const created: NewAccount[] = [], failed: NotCreated[] = [];
   const before = new Set((await listUsage()).map((a) => a.name));
   for (const [n, name] of names.entries()) {
     step(n);
     try {
-      created.push(await json<Created>("operator/accounts", "POST", { name, ...options }));
-      for (const command of [`mica account create ${quoted(name)}`, ...quotaCommands(name, options.quotas)]) done({ command });
-      if (options.max_run_time + options.idle_stop !== "") done({ command: runLimitsCommand(name, options) });
+      created.push(await json<NewAccount>("operator/accounts", "POST", { name, ...options }));
+      for (const command of [`mica account create ${quoted(name)}`, ...quotaCommands(name, options.quotas ?? {})]) done({ command });
+      if (options.max_run_time || options.idle_stop) done({ command: runLimitsCommand(name, options) });
     } catch (e) {
       const reason = messageOf(e).trim().replace(/^[A-Z][A-Za-z]+: /, ""); // without the error code
       if (e instanceof Failure && e.status === 400) {
         failed.push({ name, reason, outcome: "refused" });
         continue;
       }
-      const exists = (all: readonly Usage[]): boolean => !before.has(name) && all.some((a) => a.name === name);
+      const exists = (all: readonly AccountUsage[]): boolean => !before.has(name) && all.some((a) => a.name === name);
       const outcome = await listUsage().then((all) => (exists(all) ? "exists" as const : "refused" as const), () => "unknown" as const);
       failed.push({ name, reason, outcome }, ...names.slice(n + 1).map((rest): NotCreated => ({ name: rest, reason: "", outcome: "skipped" })));
       break;

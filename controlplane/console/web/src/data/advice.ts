@@ -1,18 +1,9 @@
 /** Advice: the account's own from Cost Optimization Hub, and that of all accounts from the operator's API. */
 import { json, target } from "./api.ts";
+import type { Advice, AdviceItem } from "./types.gen.ts";
 
-export interface AdviceItem {
-  readonly account: string;
-  readonly account_name?: string;
-  readonly region: string;
-  readonly resource: string;
-  readonly tags?: Readonly<Record<string, string>>;
-  readonly evidence: string;
-  readonly action: string;
-  readonly monthly_saving: number;
-}
-
-export interface Advice { readonly currency: string; readonly items: readonly AdviceItem[] }
+/** The members of an item that both sources have. */
+export type Hint = Omit<AdviceItem, "kind" | "monthly_cost">;
 
 interface Recommendation {
   readonly accountId: string;
@@ -28,7 +19,7 @@ interface Recommendation {
 interface Page { readonly items: readonly Recommendation[]; readonly nextToken?: string }
 
 /** Returns the advice for all regions, whichever region is asked. */
-export async function ownAdvice(region: string): Promise<Advice> {
+export async function ownAdvice(region: string): Promise<{ currency: string; items: readonly Hint[] }> {
   const all: Recommendation[] = [];
   let nextToken: string | undefined;
   do {
@@ -36,9 +27,9 @@ export async function ownAdvice(region: string): Promise<Advice> {
     all.push(...page.items);
     nextToken = page.nextToken;
   } while (nextToken !== undefined);
-  const items = all.map((r): AdviceItem => ({
+  const items = all.map((r): Hint => ({
     account: r.accountId, region: r.region, resource: r.resourceId, tags: Object.fromEntries((r.tags ?? []).map((t) => [t.key, t.value])),
-    evidence: r.currentResourceSummary, action: r.recommendedResourceSummary, monthly_saving: r.estimatedMonthlySavings,
+    evidence: r.currentResourceSummary, action: r.recommendedResourceSummary, monthly_saving: r.estimatedMonthlySavings, account_name: "",
   }));
   return { currency: all[0]?.currencyCode ?? "", items };
 }

@@ -1,5 +1,6 @@
 /** Calls of the API. The server signs them with what the session's cookie has. */
 import { words } from "../words.ts";
+import type { Recipes } from "./types.gen.ts";
 import { find, parse, type Element } from "./xml.ts";
 
 /** An answer's XML as nested values. Members that are lists have one `item` or `member` each. */
@@ -89,6 +90,9 @@ export async function failure(answer: Response): Promise<Failure> {
   return new Failure(message.replace(/\. Encoded authorization failure message: .*/s, "."), said("Code"), answer.status, said("RequestID") || said("RequestId"));
 }
 
+/** Quotes a text for a shell, if it needs that. */
+export const quoted = (s: string): string => (/^[\w@%+=:,./-]+$/.test(s) ? s : `'${s.replace(/'/g, "'\\''")}'`);
+
 /** A call that changed something, or the `mica` command that does what a request to the console's server did. */
 export type Done = { readonly region: string; readonly service: string; readonly body: URLSearchParams } | { readonly command: string };
 
@@ -172,8 +176,8 @@ export async function about<T>(path: string, body: URLSearchParams | string): Pr
 }
 
 /** Runs a recipe of internal/client/recipe on the server, which finishes or undoes it even if the page is closed. */
-export async function recipe<T = string>(region: string, name: string, options: object): Promise<T> {
-  const { result, calls } = await json<{ result: T; calls: string[] }>(`recipes/${name}/${region}`, "POST", options);
+export async function recipe<Name extends keyof Recipes>(region: string, name: Name, options: Partial<Recipes[Name]>): Promise<unknown> {
+  const { result, calls } = await json<{ result: unknown; calls: string[] }>(`recipes/${name}/${region}`, "POST", options);
   for (const call of calls) done({ region, service: "ec2", body: new URLSearchParams(call) });
   return result;
 }

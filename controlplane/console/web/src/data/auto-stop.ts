@@ -1,7 +1,7 @@
 /** The tags that make an instance expire or stop when idle, and the operator's limits on an account. The server validates them. */
-import { done, ec2, json } from "./api.ts";
+import { done, ec2, json, quoted } from "./api.ts";
 import type { Instance } from "./cloud.ts";
-import { quoted } from "./tools.ts";
+import type { RunLimits } from "./types.gen.ts";
 
 const expiresTag = "mica:expires-at", runTimeTag = "mica:max-run-time", actionTag = "mica:expiry-action", idleTag = "mica:idle-stop";
 
@@ -42,10 +42,8 @@ export async function setAutoStop(i: Instance, to: AutoStop): Promise<void> {
   if (removed.length > 0) await call("DeleteTags", removed.map((key, n) => [`Tag.${n + 1}.Key`, key]));
 }
 
-/** The operator's limits on an account. An empty string is no limit. */
-export interface RunLimits { readonly max_run_time: string; readonly idle_stop: string }
-
-export async function ownRunLimits(region: string): Promise<RunLimits> {
+/** Returns the operator's limits on this account. An empty string is no limit. */
+export async function ownRunLimits(region: string): Promise<Required<RunLimits>> {
   const all = (await ec2(region, "DescribeAccountAttributes", { AttributeName: [runTimeTag, idleTag] })).list("accountAttributeSet");
   const value = (name: string): string => all.find((a) => a.text("attributeName") === name)?.text("attributeValueSet", "item", "attributeValue") ?? "";
   return { max_run_time: value(runTimeTag), idle_stop: value(idleTag) };

@@ -1,8 +1,8 @@
 /** An account's own budgets, and the budgets that the operator sets. */
-import { done, json, target } from "./api.ts";
+import { done, json, quoted, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { Amount } from "./costs.ts";
-import { quoted } from "./tools.ts";
+import type { AccountBudget, BudgetChange } from "./types.gen.ts";
 
 /** The name under which an account sees the operator's budget. */
 export const operatorBudget = "operator-budget";
@@ -23,7 +23,7 @@ export interface Budget {
 }
 
 const call = <T>(action: string, body: object): Promise<T> =>
-  target<T>(cloud.session?.regions[0] ?? "", "budgets", `AWSBudgetServiceGateway.${action}`, { AccountId: cloud.session?.account, ...body });
+  target<T>(cloud.firstRegion, "budgets", `AWSBudgetServiceGateway.${action}`, { AccountId: cloud.session?.account, ...body });
 
 /** Calls an action that changes a budget, and reports its equivalent command. */
 export async function changeBudget(action: string, body: object): Promise<void> {
@@ -50,27 +50,9 @@ const signs: Readonly<Record<string, string>> = { GREATER_THAN: ">", LESS_THAN: 
 export const alertText = (a: Alert): string =>
   `${a.NotificationType.toLowerCase()} ${signs[a.ComparisonOperator]} ${a.Threshold}${a.ThresholdType === "ABSOLUTE_VALUE" ? "" : "%"}`;
 
-export interface Settings {
-  readonly amount: number;
-  readonly period: string;
-  readonly from: string;
-  readonly to?: string;
-  readonly stops: boolean;
-  readonly notify: readonly string[];
-}
-
-export interface AccountBudget extends Settings {
-  readonly account: string;
-  readonly name: string;
-  readonly currency: string;
-  readonly spent: number;
-  readonly forecast?: number;
-  readonly state: "ok" | "exceeded" | "blocked" | "inactive";
-}
-
-export async function setAccountBudget(account: string, settings: Settings): Promise<void> {
+export async function setAccountBudget(account: string, settings: BudgetChange): Promise<void> {
   const b = await json<AccountBudget>(`operator/accounts/${account}/budget`, "PUT", settings);
-  const flags = `--period ${b.period} --from ${b.from} --to ${b.to ?? "never"} --notify-only=${!b.stops} --notify=${quoted(b.notify.join(","))}`;
+  const flags = `--period ${b.period} --from ${b.from} --to ${b.to ?? "never"} --notify-only=${!b.stops} --notify=${quoted(b.notify?.join(",") ?? "")}`;
   done({ command: `mica budget set ${account} ${b.amount} ${flags}` });
 }
 

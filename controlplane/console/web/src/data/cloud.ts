@@ -1,19 +1,8 @@
 /** What the pages know of the cloud, kept true by the stream of changes. */
 import { useEffect, useReducer } from "preact/hooks";
 import { ec2, json, sleep, type Node } from "./api.ts";
-import type { Visit } from "./visit.ts";
-import type { Fleet } from "./fleet.ts";
+import type { Fleet, Host, News, Session } from "./types.gen.ts";
 import { natural, states } from "../words.ts";
-
-export interface Session {
-  readonly account: string;
-  readonly user: string;
-  readonly ends: string;
-  readonly regions: readonly string[];
-  readonly operator: boolean;
-  /** Set while the operator is in a student's account. */
-  readonly visit?: Visit;
-}
 
 export type State = keyof typeof states;
 
@@ -42,50 +31,6 @@ export interface Instance {
   readonly volumes: readonly { readonly id: string; readonly device: string; readonly goes: boolean }[];
   readonly since: Date;
   readonly tags: Readonly<Record<string, string>>;
-}
-
-export interface Host {
-  readonly ID: string;
-  readonly Name: string;
-  readonly Region: string;
-  readonly Zone: string;
-  readonly Rack: string;
-  readonly Arch: string;
-  readonly Up: boolean;
-  readonly UpChanged: string;
-  readonly Cordoned: boolean;
-  readonly Draining: boolean;
-  readonly Unready: string;
-  readonly Trouble: string;
-  readonly VCPUs: number;
-  readonly MemoryMiB: number;
-  readonly UsedVCPUs: number;
-  readonly UsedMemoryMiB: number;
-  readonly DiskMiB: number;
-  readonly FreeMiB: number;
-  readonly Guests: number;
-  readonly Program?: string;
-  /** Models are separated by spaces. */
-  readonly Processor?: { readonly Models: string };
-  readonly NUMA?: readonly NUMANode[];
-  readonly CoresProblem?: string;
-  readonly Edge?: HostEdge;
-}
-
-export interface HostEdge {
-  readonly BGP: readonly { readonly Peer: string; readonly AS: number; readonly State: string; readonly Error: string }[] | null;
-  readonly BGPProblem: string;
-  readonly IPv6: { readonly Mode: string; readonly LANPrefix: string; readonly Problem: string };
-}
-
-export interface NUMANode {
-  readonly ID: number;
-  readonly DedicatedCPUs: string;
-  readonly Cores: number;
-  readonly UsedCores: number;
-  readonly HugeMiB: number;
-  readonly UsedHugeMiB: number;
-  readonly Guests?: readonly { readonly Instance: string; readonly CPUs: string }[];
 }
 
 /** A stop that nobody asked for has a reason of the server's. */
@@ -125,15 +70,16 @@ export function instanceOf(n: Node, region: string): Instance {
 const firstPage = 50;
 const nextPages = 1000;
 
-const noFleet: Fleet = { Tag: "", Accounts: {}, Instances: [] };
+const noFleet: Required<Fleet> = { Tag: "", Accounts: {}, Instances: [] };
 
 export class Cloud {
   session: Session | null = null;
   instances = new Map<string, Instance>();
+  /** A leader of an older release omits the newer members of a host. */
   hosts: readonly Host[] = [];
   hostsKnown = false;
   hostOf = new Map<string, string>(); // of instances; the operator alone sees it
-  /** The instances of all accounts. It is empty for anyone but the operator. */
+  /** The instances of all accounts. It is empty for anyone but the operator. Its tag is empty until the first answer. */
   fleet = noFleet;
   /** Why the last listing of hosts and of the fleet failed. */
   operatorFailure: unknown = null;
@@ -149,6 +95,15 @@ export class Cloud {
   private operatorNext: Promise<void> | null = null;
   private readonly watchers = new Set<() => void>();
   private stream: EventSource | null = null;
+
+  get regions(): readonly string[] {
+    return this.session?.regions ?? [];
+  }
+
+  /** The region in which global services are called. */
+  get firstRegion(): string {
+    return this.regions[0] ?? "";
+  }
 
   watch(f: () => void): () => void {
     this.watchers.add(f);
@@ -202,7 +157,7 @@ export class Cloud {
   private async list(): Promise<void> {
     let hosts: Promise<void> | undefined;
     const found = new Map<string, Instance>();
-    await Promise.all((this.session?.regions ?? []).map(async (region) => {
+    await Promise.all(this.regions.map(async (region) => {
       let token = "";
       do {
         const page = await ec2(region, "DescribeInstances", { MaxResults: token === "" ? firstPage : nextPages, NextToken: token || undefined });
@@ -245,7 +200,7 @@ export class Cloud {
     const same = fleet.Tag === this.fleet.Tag && JSON.stringify(hosts) === JSON.stringify(this.hosts) && this.operatorFailure === failure;
     if (same || this.session !== session) return;
     if (fleet.Instances !== undefined) { // the server omits them if the tag is current
-      this.fleet = fleet;
+      this.fleet = { ...noFleet, ...fleet };
       this.hostOf = new Map(fleet.Instances.map((i) => [i.ID, i.Host]));
     }
     this.hosts = hosts;
@@ -264,7 +219,7 @@ export class Cloud {
 
   /** Asks for some again. What is gone is in no answer. */
   async some(ids: readonly string[]): Promise<void> {
-    const found = await Promise.all((this.session?.regions ?? []).map(async (region) => {
+    const found = await Promise.all(this.regions.map(async (region) => {
       const page = await ec2(region, "DescribeInstances", { "Filter.1.Name": "instance-id", "Filter.1.Value": ids });
       return page.list("reservationSet").flatMap((r) => r.list("instancesSet").map((i) => instanceOf(i, region)));
     }));
@@ -304,7 +259,7 @@ export class Cloud {
       if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.session !== null && this.stream === stream && this.follow(), before ? 2000 : 30_000); // one that never began is refused, as a rule
     };
     stream.onmessage = (event: MessageEvent<string>) => {
-      const news = JSON.parse(event.data) as { instances?: string[]; many?: boolean; rest?: boolean };
+      const news = JSON.parse(event.data) as News;
       this.heard = new Date();
       if (news.rest === true) this.rest++;
       const again = news.many === true || news.instances !== undefined && this.failure !== null;

@@ -2,29 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { Failure, json } from "./api.ts";
 import { cloud } from "./cloud.ts";
-
-export interface Server {
-  readonly ID: string;
-  readonly Name: string;
-  readonly Address: string;
-  readonly Version: string;
-  readonly InRaft: boolean;
-  readonly Voter: boolean;
-  readonly Leader: boolean;
-  readonly Healthy: boolean;
-  readonly Last: number;
-  readonly Err: string;
-}
-
-export interface Cluster {
-  readonly Leader: string;
-  readonly Term: number;
-  readonly Commit: number;
-  readonly Voters: number;
-  readonly Answer: number;
-  readonly CanLose: number;
-  readonly Servers: readonly Server[] | null;
-}
+import type { Cluster } from "./types.gen.ts";
 
 const second = 1000;
 

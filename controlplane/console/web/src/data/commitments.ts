@@ -29,7 +29,7 @@ function reserved(region: string, n: Node, id: string): Offering {
 }
 
 /** Savings Plans are global, so they are listed with the first region. */
-const isFirst = (region: string): boolean => region === cloud.session?.regions[0];
+const isFirst = (region: string): boolean => region === cloud.firstRegion;
 
 export async function offerings(region: string): Promise<Offering[]> {
   const all = (await ec2(region, "DescribeReservedInstancesOfferings")).list("reservedInstancesOfferingsSet").map((n) => reserved(region, n, "reservedInstancesOfferingId"));

@@ -2,9 +2,10 @@
 import { csv } from "../parts/sheet.tsx";
 import { failure, json, send, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import type { UsageReport } from "./types.gen.ts";
 
 export const costExplorer = <T>(action: string, body: object): Promise<T> =>
-  target<T>(cloud.session?.regions[0] ?? "", "ce", `AWSInsightsIndexService.${action}`, body);
+  target<T>(cloud.firstRegion, "ce", `AWSInsightsIndexService.${action}`, body);
 
 /** `start` and `end` are the first days of months, and `end` is not included. `by` is a group as `mica usage` names it. */
 export interface Query {
@@ -38,24 +39,18 @@ function operatorPath(q: Query, by: readonly string[]): string {
   return `operator/usage?${query}`;
 }
 
-interface OperatorReport {
-  readonly currency: string;
-  readonly forecast?: number;
-  readonly rows: readonly { group: Record<string, string>; cost: number; quantity?: number; unit?: string }[];
-}
-
 async function operatorReport(query: Query): Promise<Report> {
-  const { currency, forecast, rows } = await json<OperatorReport>(operatorPath(query, [query.step, query.by]));
+  const { currency, forecast, rows } = await json<UsageReport>(operatorPath(query, [query.step, query.by]));
   return {
     query, currency, forecast,
-    rows: rows.map(({ group, cost, quantity = 0, unit = "" }) => ({ time: group[query.step] ?? "", group: group[query.by] ?? "", cost, quantity, unit })),
+    rows: (rows ?? []).map(({ group, cost, quantity = 0, unit = "" }) => ({ time: group?.[query.step] ?? "", group: group?.[query.by] ?? "", cost, quantity, unit })),
   };
 }
 
 /** Returns the classes and accounts that have usage in a query's period. */
 export async function scopesOf(q: Query): Promise<Record<"class" | "account", string[]>> {
-  const { rows } = await json<OperatorReport>(operatorPath({ ...q, account: "", class: "" }, ["account", "class"]));
-  const names = (key: "class" | "account"): string[] => [...new Set([...rows.map((r) => r.group[key] ?? ""), q[key]])].filter(Boolean).sort();
+  const { rows } = await json<UsageReport>(operatorPath({ ...q, account: "", class: "" }, ["account", "class"]));
+  const names = (key: "class" | "account"): string[] => [...new Set([...(rows ?? []).map((r) => r.group?.[key] ?? ""), q[key]])].filter(Boolean).sort();
   return { class: names("class"), account: names("account") };
 }
 

@@ -1,5 +1,6 @@
 /** The course's API. The server has the texts and makes the checks. */
 import { json, target } from "./api.ts";
+import type { CourseProgress } from "./types.gen.ts";
 
 export interface Summary {
   readonly ExerciseId: string;
@@ -40,21 +41,5 @@ export const checkStep = (region: string, id: string, answer: string): Promise<R
 export const getHostView = async (region: string, id: string): Promise<Panel[]> =>
   (await call<{ Panels: Panel[] }>(region, "GetHostView", { StepId: id })).Panels;
 
-export interface ExerciseProgress {
-  readonly ID: string;
-  readonly Title: string;
-  readonly Completed: number;
-  readonly Steps: number;
-  readonly Next?: string;
-}
-
-export interface Progress {
-  readonly Account: string;
-  readonly Name: string;
-  readonly Student?: string;
-  readonly Exercises: readonly ExerciseProgress[];
-  readonly Latest?: string;
-}
-
 /** Lists a class, or without a name all accounts that have begun. Only the operator may call it. */
-export const listProgress = (name: string): Promise<Progress[]> => json(`operator/course?class=${encodeURIComponent(name)}`);
+export const listProgress = (name: string): Promise<CourseProgress[]> => json(`operator/course?class=${encodeURIComponent(name)}`);

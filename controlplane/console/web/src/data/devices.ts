@@ -1,6 +1,6 @@
 /** Host devices: those that are granted to this account, and the operator's inventory. */
-import { done, ec2, json } from "./api.ts";
-import { quoted } from "./tools.ts";
+import { done, ec2, json, quoted } from "./api.ts";
+import type { Device } from "./types.gen.ts";
 
 /** The instance tag that names granted devices. */
 export const devicesTag = "mica:devices";
@@ -11,23 +11,6 @@ export const devicesInTags = (tags: Readonly<Record<string, string>>): string[] 
 export async function grantedDevices(region: string): Promise<string[]> {
   const answer = await ec2(region, "DescribeAccountAttributes", { AttributeName: [devicesTag] });
   return answer.list("accountAttributeSet").flatMap((a) => a.list("attributeValueSet")).map((v) => v.text("attributeValue"));
-}
-
-/** adminapi.DeviceView. */
-export interface Device {
-  readonly host: string;
-  readonly host_name: string;
-  readonly kind: string;
-  readonly id: string;
-  readonly description: string;
-  readonly state: string;
-  readonly reason?: string;
-  readonly class?: string;
-  readonly account?: string;
-  readonly instance?: string;
-  readonly used_by?: string;
-  readonly no_wipe?: boolean;
-  readonly disabled?: boolean;
 }
 
 export const listInventory = (): Promise<Device[]> => json("operator/devices?inventory=true");

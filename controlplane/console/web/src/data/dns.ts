@@ -6,7 +6,7 @@ import { element, type Members } from "./xml-request.ts";
 
 export type { Members };
 
-const call = (method: string, path: string, body = ""): Promise<Node> => rest(cloud.session?.regions[0] ?? "", "route53", method, `2013-04-01/${path}`, body);
+const call = (method: string, path: string, body = ""): Promise<Node> => rest(cloud.firstRegion, "route53", method, `2013-04-01/${path}`, body);
 export const get = (path: string): Promise<Node> => call("GET", path);
 export const remove = (path: string): Promise<Node> => call("DELETE", path);
 export const post = (path: string, action: string, members: Members): Promise<Node> => call("POST", path, element(`${action}Request`, members));

@@ -9,7 +9,7 @@ export function useEverywhere<T>(ask: (region: string) => readonly Promise<reado
   useEffect(() => {
     let current = true, timer = 0;
     const [rest, instances] = [c.rest, c.instances];
-    void Promise.allSettled((c.session?.regions ?? []).flatMap(ask)).then((got) => {
+    void Promise.allSettled(c.regions.flatMap(ask)).then((got) => {
       if (!current) return;
       set(got.flatMap((g) => (g.status === "fulfilled" ? g.value : [])));
       timer = setInterval(() => (c.rest !== rest || c.instances !== instances) && next(round + 1), 2000);

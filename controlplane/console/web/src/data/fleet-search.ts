@@ -1,7 +1,7 @@
 /** Search in the instances of all accounts. */
 import { cloud, stateOf, type State } from "./cloud.ts";
-import type { FleetInstance } from "./fleet.ts";
 import { states } from "../words.ts";
+import type { FleetInstance } from "./types.gen.ts";
 
 export const fleetState = (i: FleetInstance): State => stateOf(i.State, i.Code ?? "");
 

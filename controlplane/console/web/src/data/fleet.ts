@@ -2,30 +2,6 @@
 import { useEffect } from "preact/hooks";
 import { cloud, useCloud, type Cloud } from "./cloud.ts";
 
-export interface FleetInstance {
-  readonly ID: string;
-  readonly Name: string;
-  /** EC2's name of the state. */
-  readonly State: string;
-  readonly Type: string;
-  readonly Account: string;
-  readonly Host: string;
-  readonly PrivateIP: string;
-  readonly PublicIP: string;
-  readonly Code?: string;
-  readonly Reason?: string;
-  /** The host whose drain stopped the instance. */
-  readonly DrainedFrom?: string;
-}
-
-export interface Fleet {
-  /** Changes whenever the content does. It is empty until the first answer. */
-  readonly Tag: string;
-  /** Names by account ID. */
-  readonly Accounts: Readonly<Record<string, string>>;
-  readonly Instances: readonly FleetInstance[];
-}
-
 /** The address of the list of all accounts' instances, limited to a host, an account or a search text. */
 export const fleetLink = (only: { host?: string; account?: string; find?: string } = {}): string =>
   `/instances?${new URLSearchParams({ accounts: "all", ...only })}`;

@@ -4,7 +4,7 @@ import { Failure, iam, messageOf, pages, type Node, type Params } from "./api.ts
 import { cloud } from "./cloud.ts";
 
 /** Calls IAM, which is the same in all regions. */
-export const callIAM = (action: string, params: Params = {}): Promise<Node> => iam(cloud.session?.regions[0] ?? "", action, params);
+export const callIAM = (action: string, params: Params = {}): Promise<Node> => iam(cloud.firstRegion, action, params);
 
 /** Returns the items of all pages of a listing. */
 export const listIAM = (action: string, member: string, params: Params = {}): Promise<Node[]> =>

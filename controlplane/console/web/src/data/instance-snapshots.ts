@@ -1,42 +1,17 @@
 /** Snapshots of whole instances, rollbacks and clones. The server runs the same code as the `mica` command. */
-import { done, json } from "./api.ts";
+import { done, json, quoted } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
-import { quoted } from "./tools.ts";
-
-export interface InstanceSnapshot {
-  readonly id: string;
-  readonly name: string;
-  readonly instance_id: string;
-  /** The instance's name when the snapshot was taken. */
-  readonly instance_name: string;
-  readonly created: string;
-  readonly state: string;
-  readonly percent: number;
-  readonly reason?: string;
-  readonly volumes: readonly { readonly device: string; readonly snapshot_id: string; readonly size_gib: number }[];
-}
-
-/** A rollback or clone that the server runs for this user. */
-export interface Job {
-  readonly id: string;
-  readonly kind: "rollback" | "clone";
-  readonly name: string;
-  readonly step: string;
-  readonly done: boolean;
-  readonly error: string;
-  /** The clone's instance ID. */
-  readonly result: string;
-}
+import type { InstanceSnapshot, Job } from "./types.gen.ts";
 
 const path = (what: string, region: string, query: Record<string, string> = {}): string => `${what}/${region}?${new URLSearchParams(query)}`;
 
 /** Reports the equivalent command. */
 function report(region: string, ...args: readonly string[]): void {
-  const regional = (cloud.session?.regions.length ?? 0) > 1 ? ["--region", region] : [];
+  const regional = cloud.regions.length > 1 ? ["--region", region] : [];
   done({ command: `mica ${[...args, ...regional].map(quoted).join(" ")}` });
 }
 
-export const sizeOf = (s: InstanceSnapshot): number => s.volumes.reduce((sum, v) => sum + v.size_gib, 0);
+export const sizeOf = (s: InstanceSnapshot): number => (s.volumes ?? []).reduce((sum, v) => sum + v.size_gib, 0);
 
 /** Lists the snapshots of one instance or of all instances, newest first. */
 export const instanceSnapshots = (region: string, instance = ""): Promise<InstanceSnapshot[]> => json(path("instance-snapshots", region, { instance }));

@@ -1,7 +1,7 @@
 /** Signing in where an OpenID Connect issuer vouches for people. It sends them back here with a token, in the part of the address that stays in the browser. */
 import { json } from "./api.ts";
-import type { Session } from "./cloud.ts";
 import { words } from "../words.ts";
+import type { Session } from "./types.gen.ts";
 
 /** What was asked for, until the issuer sends the browser back. */
 interface Asked { readonly state: string; readonly nonce: string; readonly Account: string; readonly Role: string }

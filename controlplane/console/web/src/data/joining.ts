@@ -1,7 +1,9 @@
 /** The operator's API for adding a host. */
 import { addHost as w } from "../words/add-host.ts";
 import { json, sleep } from "./api.ts";
+import type { JoinToken } from "./types.gen.ts";
 
+/** daemon.Joining. The import rules keep the generator from importing it. */
 export interface Joining {
   /** Where other machines join. It is empty while the cluster port is closed. */
   readonly Address: string;
@@ -13,11 +15,9 @@ export interface Joining {
   readonly Failure: string;
 }
 
-export interface Token { readonly ID: string; readonly Token: string; readonly Expires: string }
-
 export const joining = (token = ""): Promise<Joining> => json(`operator/joining?token=${encodeURIComponent(token)}`);
 
-export const createToken = (): Promise<Token> => json("operator/tokens", "POST");
+export const createToken = (): Promise<JoinToken> => json("operator/tokens", "POST");
 
 /** Opens the cluster port and waits until the server has restarted with it. */
 export async function openClusterPort(address: string): Promise<Joining> {

@@ -1,7 +1,6 @@
 /** The operator's LANs. The EC2 API shows them as Outposts, each with a local gateway. */
 import { ec2, json, recipe, type Params } from "./api.ts";
-import type { Draft } from "./launch-draft.ts";
-import type { Offer, Subnet } from "./launch-offer.ts";
+import type { OperatedLAN } from "./types.gen.ts";
 import { suggestSubnetBlock } from "./vpc-create.ts";
 
 /** A LAN that is granted to the user's account. */
@@ -12,47 +11,15 @@ export async function grantedLANs(region: string): Promise<LAN[]> {
   return all.map((n) => ({ name: n.tags()["Name"] ?? "", arn: n.text("outpostArn") })).sort((a, b) => a.name.localeCompare(b.name));
 }
 
-export interface LANHost {
-  readonly id: string;
-  readonly name: string;
-  readonly device: string;
-  readonly usable: boolean;
-  readonly problem?: string;
-  readonly warning?: string;
-}
-
-/** A LAN as the operator sees it. */
-export interface OperatedLAN {
-  readonly name: string;
-  readonly outpost_arn: string;
-  readonly region: string;
-  readonly device: string;
-  /** The exceptions to `device`, by host name. */
-  readonly host_devices: Readonly<Record<string, string>>;
-  readonly vlan: number;
-  readonly accounts: readonly { readonly id: string; readonly name: string }[];
-  readonly instances: readonly string[];
-  readonly hosts: readonly LANHost[];
-}
-
 export const operatedLANs = (): Promise<OperatedLAN[]> => json("operator/lans");
 
 /** The LAN interface of a launch. `subnet` is empty while the subnet for it does not exist. */
 export interface LANOrder extends LAN { readonly only: boolean; readonly subnet: string }
 
-const deviceIndex = (only: boolean): number => (only ? 0 : 1);
-
-/** Resolves a draft's LAN. `primary` is the chosen subnet, or any default subnet. */
-export function lanOrderOf(d: Draft, offer: Offer, primary: Subnet | undefined): LANOrder | null {
-  const lan = offer.lans.find((l) => l.arn === d.lan);
-  if (lan === undefined) return null;
-  const fits = (s: Subnet): boolean =>
-    s.outpost === lan.arn && s.localIndex === String(deviceIndex(d.lanOnly)) && s.vpc === primary?.vpc && (d.subnet === "" || s.zone === primary.zone);
-  return { ...lan, only: d.lanOnly, subnet: offer.subnets.find(fits)?.id ?? "" };
-}
+export const deviceIndex = (only: boolean): number => (only ? 0 : 1);
 
 /** Creates the subnet for a LAN interface, as `mica launch --lan` does. Without a zone, the API chooses one that has the LAN. */
-export async function createLANSubnet(region: string, lan: LANOrder, vpc: string, zone: string | undefined): Promise<void> {
+export async function createLANSubnet(region: string, lan: LANOrder, vpc: string, zone: string): Promise<void> {
   const name = `lan-${lan.name}${lan.only ? "-only" : ""}`, cidr = await suggestSubnetBlock(region, vpc);
   await recipe(region, "subnet", { vpc, name, zone, cidr, outpost: lan.arn, lan_index: deviceIndex(lan.only) });
 }

@@ -100,7 +100,7 @@ async function startLike(id: string): Promise<Start> {
 
 /** Starts as the page's address says: /launch, /launch?image=ID or /launch?like=ID. The first two also take region=NAME. */
 export function startFrom(query: URLSearchParams): Promise<Start> {
-  const regions = cloud.session?.regions ?? [], like = query.get("like"), image = query.get("image");
+  const regions = cloud.regions, like = query.get("like"), image = query.get("image");
   const region = regions.find((r) => r === query.get("region"));
   if (like !== null) return startLike(like);
   if (region !== undefined) return startIn(region, image ?? "");

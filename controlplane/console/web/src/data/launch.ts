@@ -9,13 +9,14 @@ import { groupDescription } from "./groups.ts";
 import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
 import { createKeyPair, createRSAKeyPair, importKeyPair } from "./keypairs.ts";
-import { lanInterfaces, lanOrderOf } from "./lans.ts";
+import { deviceIndex, lanInterfaces, type LANOrder } from "./lans.ts";
 import { newKey, pastedKey, type Draft } from "./launch-draft.ts";
-import { anywhere, type Offer } from "./launch-offer.ts";
+import { anywhere, type Offer, type Subnet } from "./launch-offer.ts";
 import { namesOf, numberingOf } from "./numbering.ts";
 import { parsePorts, portSpec, sshPort } from "./ports.ts";
 import { sizeFor, type Needs, type Size } from "./sizes.ts";
 import { tagsOf, type Order } from "./tools.ts";
+import type { Launched, Recipes } from "./types.gen.ts";
 
 const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((b) => b.toString(16).padStart(2, "0")).join("");
 
@@ -26,11 +27,20 @@ function unused(name: string, taken: readonly string[]): string {
   return free;
 }
 
-export const subnetOf = (d: Draft, offer: Offer): Offer["subnets"][number] | undefined =>
+export const subnetOf = (d: Draft, offer: Offer): Subnet | undefined =>
   offer.subnets.find((s) => (d.subnet === "" ? s.isDefault : s.id === d.subnet));
 
 export const needsOf = (d: Draft, offer: Offer): Needs => offer.images.find((i) => i.id === d.image)
   ?? { arch: offer.architectures[0] ?? "x86_64", uefi: false };
+
+/** Resolves a draft's LAN. `primary` is the chosen subnet, or any default subnet. */
+export function lanOrderOf(d: Draft, offer: Offer, primary: Subnet | undefined): LANOrder | null {
+  const lan = offer.lans.find((l) => l.arn === d.lan);
+  if (lan === undefined) return null;
+  const fits = (s: Subnet): boolean =>
+    s.outpost === lan.arn && s.localIndex === String(deviceIndex(d.lanOnly)) && s.vpc === primary?.vpc && (d.subnet === "" || s.zone === primary.zone);
+  return { ...lan, only: d.lanOnly, subnet: offer.subnets.find(fits)?.id ?? "" };
+}
 
 /** A draft with its choices resolved. `invalid` is why it cannot be launched. */
 export interface Resolved { readonly order: Order; readonly size: Size | null; readonly invalid: Error | null }
@@ -86,7 +96,7 @@ export class Launcher {
   private hashed: { input: string; data: string } | null = null;
   /** The name of the last attempt's security group. The server reuses a group with this name. */
   private group = { settings: "", name: "" };
-  private options: object = {};
+  private options: Partial<Recipes["launch"]> = {};
 
   /** Returns the order with the password's hash in its user data. */
   async withPassword(o: Order, password: string): Promise<Order> {
@@ -99,13 +109,13 @@ export class Launcher {
   /** Launches the instances and numbers their names. If only the numbering failed, a retry sends the same launch again. */
   async launch(region: string, o: Order): Promise<void> {
     if (this.launched.length === 0) this.options = await this.optionsOf(o);
-    const { ids, unnamed } = await recipe<{ ids: string[]; unnamed: string }>(region, "launch", this.options);
-    this.launched = ids;
+    const { ids, unnamed } = await recipe(region, "launch", this.options) as Launched;
+    this.launched = ids ?? [];
     if (unnamed !== "") throw new Error(w.notNamed(unnamed));
-    await cloud.some(ids).catch(() => {}); // the next page shows why instances cannot be listed
+    await cloud.some(this.launched).catch(() => {}); // the next page shows why instances cannot be listed
   }
 
-  private async optionsOf(o: Order): Promise<object> {
+  private async optionsOf(o: Order): Promise<Partial<Recipes["launch"]>> {
     if (o.numbering !== null) await cloud.whole().catch(() => {}); // a user who may not list instances can still launch
     const names = o.numbering === null ? [] : namesOf(numberingOf(o.name), o.count);
     const options = { form: String(form("RunInstances", ec2Version, { ...paramsOf(o), ClientToken: this.token })), names };

@@ -1,9 +1,8 @@
 /** A packet's way, by EC2's reachability analysis. */
-import { asOneAction, done, ec2, sleep, type Node } from "./api.ts";
+import { asOneAction, done, ec2, quoted, sleep, type Node } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
 import { allowIPv6 } from "./ipv6.ts";
 import { groupToOpen } from "./groups.ts";
-import { quoted } from "./tools.ts";
 import { words } from "../words.ts";
 
 const w = words.reach;
@@ -50,7 +49,7 @@ export interface Probe { readonly region: string; readonly source: string; reado
 
 /** The commands that run the same analysis and print its result. */
 function commandFor(p: Probe): string {
-  const aws = (cloud.session?.regions.length ?? 0) > 1 ? `aws ec2 --region ${p.region}` : "aws ec2";
+  const aws = cloud.regions.length > 1 ? `aws ec2 --region ${p.region}` : "aws ec2";
   const packet = `--protocol ${quoted(p.protocol)}${p.port === "" ? "" : ` --destination-port ${quoted(p.port)}`}`;
   const create = `${aws} create-network-insights-path --source ${p.source} --destination ${p.destination} ${packet}`;
   return [

@@ -1,14 +1,13 @@
 /** Calls of S3. A path is BUCKET or BUCKET/KEY. */
-import { Failure, Node, done, failure, json, send } from "./api.ts";
+import { Failure, Node, done, failure, json, quoted, send } from "./api.ts";
 import { cloud } from "./cloud.ts";
-import { quoted } from "./tools.ts";
 import { element, type Members } from "./xml-request.ts";
 import { parse } from "./xml.ts";
 
 export type Query = Readonly<Record<string, string>>;
 
 /** A bucket answers in every region. */
-const region = (): string => cloud.session?.regions[0] ?? "";
+const region = (): string => cloud.firstRegion;
 
 export const s3Path = (Path: string, query: Query): string => `s3/${region()}?${new URLSearchParams({ ...query, Path })}`;
 

@@ -1,7 +1,6 @@
 /** Calls of Secrets Manager. */
-import { done, target } from "./api.ts";
+import { done, quoted, target } from "./api.ts";
 import type { Tag } from "./tags.ts";
-import { quoted } from "./tools.ts";
 
 /** Times are seconds since 1970. */
 export interface Secret {

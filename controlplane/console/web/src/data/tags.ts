@@ -1,6 +1,5 @@
 /** Calls of the Resource Groups Tagging API. */
-import { done, target } from "./api.ts";
-import { quoted } from "./tools.ts";
+import { done, quoted, target } from "./api.ts";
 
 export interface Tag { readonly Key: string; readonly Value: string }
 export interface Tagged { readonly region: string; readonly ResourceARN: string; readonly Tags: readonly Tag[] }

@@ -1,4 +1,5 @@
 /** A launch as the tools write it. */
+import { quoted } from "./api.ts";
 import { groupDescription } from "./groups.ts";
 import type { LANOrder } from "./lans.ts";
 import type { Numbering } from "./numbering.ts";
@@ -26,9 +27,6 @@ export interface Order {
   /** The root volume; a size of 0 is the image's. */
   readonly root: { readonly device: string; readonly size: number };
 }
-
-/** A text as a shell takes it, whatever is in it. */
-export const quoted = (s: string): string => (/^[\w@%+=:,./-]+$/.test(s) ? s : `'${s.replace(/'/g, "'\\''")}'`);
 
 const py = (value: unknown): string => JSON.stringify(value);
 const hcl = (value: unknown): string => py(value).replace(/([$%])\{/g, "$1$1{");

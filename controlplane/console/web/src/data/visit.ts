@@ -1,7 +1,6 @@
 /** The teacher's visit to a student's console. A cookie holds it, so all tabs of the browser change accounts together. */
 import { json } from "./api.ts";
-
-export interface Visit { readonly class: string; readonly name: string; readonly account_name: string }
+import type { Visit } from "./types.gen.ts";
 
 const tabs = new BroadcastChannel("mica-visit");
 tabs.onmessage = () => location.assign("/");

@@ -1,8 +1,9 @@
 /** Forms that create accounts and change their quotas. */
 import type { VNode } from "preact";
-import { createAccounts, listQuotas, parseNames, setQuotas, unlimited, type Created, type Limits, type NotCreated, type Usage } from "../data/accounts.ts";
+import { createAccounts, listQuotas, parseNames, setQuotas, unlimited, type Limits, type NotCreated } from "../data/accounts.ts";
 import { cloud } from "../data/cloud.ts";
 import { save } from "../data/key.ts";
+import type { AccountUsage, NewAccount } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { csv } from "../parts/sheet.tsx";
@@ -21,7 +22,7 @@ const mainQuotas = [
 ] as const;
 
 /** The fields of the main quotas. Without an account they are empty. */
-const quotaFields = (of?: Usage): FormField[] => mainQuotas.map(({ name, label, help }) => {
+const quotaFields = (of?: AccountUsage): FormField[] => mainQuotas.map(({ name, label, help }) => {
   const limit = of?.[name].limit ?? unlimited, text = help || (of === undefined ? w.usual : "");
   return {
     kind: "number", name, label, optional: true, min: 0, max: unlimited,
@@ -30,15 +31,15 @@ const quotaFields = (of?: Usage): FormField[] => mainQuotas.map(({ name, label, 
 });
 
 /** The quotas that were entered. An unchanged field is left out, so that it does not overwrite the other quotas of its group. */
-const enteredQuotas = (v: Values, of?: Usage): Limits => Object.fromEntries(mainQuotas
+const enteredQuotas = (v: Values, of?: AccountUsage): Limits => Object.fromEntries(mainQuotas
   .filter(({ name }) => v.text(name) !== "" && v.number(name) !== of?.[name].limit)
   .flatMap(({ name, quotas }) => quotas.map((quota) => [quota, v.number(name)])));
 
 const failureText = (f: NotCreated): string => `${f.name}: ${w.outcomes[f.outcome](f.reason)}`;
 
-function Credentials({ created, failed }: { created: readonly Created[]; failed: readonly NotCreated[] }): VNode {
+function Credentials({ created, failed }: { created: readonly NewAccount[]; failed: readonly NotCreated[] }): VNode {
   const header = ["account", "account_id", "user", "password", "console"];
-  const table = (): string => csv([header, ...created.map((a) => [a.name, a.id, a.administrator, a.password, location.origin])]);
+  const table = (): string => csv([header, ...created.map((a) => [a.name, a.id ?? "", a.administrator ?? "", a.password ?? "", location.origin])]);
   const download = (): void => save("accounts.csv", `\ufeff${table()}\r\n`); // without the byte order mark, Excel misreads names such as Müller
   return (
     <>
@@ -77,7 +78,7 @@ export const createAccountsForm: Form = {
   },
 };
 
-export const quotasForm = (account: Usage, region: string): Form => ({
+export const quotasForm = (account: AccountUsage, region: string): Form => ({
   action: w.change,
   text: w.changes(account.name || account.id, region),
   fields: [

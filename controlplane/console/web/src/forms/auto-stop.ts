@@ -1,7 +1,7 @@
 /** Forms that make an instance, or all instances of an account, stop automatically. */
-import type { Usage } from "../data/accounts.ts";
-import { autoStopOf, setAutoStop, setRunLimits, type RunLimits } from "../data/auto-stop.ts";
+import { autoStopOf, setAutoStop, setRunLimits } from "../data/auto-stop.ts";
 import type { Instance } from "../data/cloud.ts";
+import type { AccountUsage, RunLimits } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { autoStopWords as w } from "../words/auto-stop.ts";
 
@@ -10,7 +10,7 @@ export const runLimitFields = (runTime = "", idle = ""): FormField[] => [
   { kind: "text", name: "idle", label: w.idle, help: w.idleHelp, optional: true, initial: idle },
 ];
 
-export const enteredRunLimits = (v: Values): RunLimits => ({ max_run_time: v.text("runTime"), idle_stop: v.text("idle") });
+export const enteredRunLimits = (v: Values): Required<RunLimits> => ({ max_run_time: v.text("runTime"), idle_stop: v.text("idle") });
 
 export function autoStopForm(i: Instance): Form {
   const now = autoStopOf(i);
@@ -26,7 +26,7 @@ export function autoStopForm(i: Instance): Form {
   };
 }
 
-export const runLimitsForm = (account: Usage): Form => ({
+export const runLimitsForm = (account: AccountUsage): Form => ({
   action: w.change,
   text: w.ofAccount(account.name || account.id),
   fields: runLimitFields(account.max_run_time, account.idle_stop),

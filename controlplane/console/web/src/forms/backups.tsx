@@ -1,9 +1,8 @@
 /** Forms that schedule backups and restore from them. */
 import type { VNode } from "preact";
-import { done, json } from "../data/api.ts";
-import type { Backups } from "../data/backups.ts";
+import { done, json, quoted } from "../data/api.ts";
 import { save } from "../data/key.ts";
-import { quoted } from "../data/tools.ts";
+import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { backupWords as w } from "../words/backups.ts";
@@ -25,7 +24,7 @@ function timeOfDay(text: string): string {
 }
 
 /** Turns backups on, or changes their settings if they are on. */
-export const scheduleForm = (now: Backups): Form => ({
+export const scheduleForm = (now: BackupStatus): Form => ({
   action: now.enabled ? w.change : w.turnOn,
   text: (v) => `${now.place === undefined ? w.turnsOn : w.changes} ${v.number("keep") > 0 && v.number("keep") < now.keep ? w.expires(v.number("keep")) : ""}`,
   fields: [
@@ -57,15 +56,9 @@ export const turnOffForm: Form = {
   },
 };
 
-interface Restored {
-  readonly instance?: string;
-  readonly volumes: readonly { readonly original: string; readonly volume: string; readonly replaced?: string }[];
-  readonly notes?: readonly string[];
-}
-
-const restoredLines = (r: Restored, inPlace: boolean): string[] => [
+const restoredLines = (r: BackupRestored, inPlace: boolean): string[] => [
   ...(r.instance === undefined ? [] : [inPlace ? w.canStart(r.instance) : w.starting(r.instance)]),
-  ...r.volumes.map((v) => (inPlace ? w.replaced(v.volume, v.replaced) : w.copied(v.volume, v.original))),
+  ...(r.volumes ?? []).map(({ volume = "", replaced, original }) => (inPlace ? w.replaced(volume, replaced) : w.copied(volume, original))),
   ...(r.notes ?? []),
 ];
 
@@ -78,7 +71,7 @@ export function restoreForm(backup: string, item: { id: string; name: string; ac
     danger: inPlace,
     run: async (_, work) => {
       work.progress(w.restoring);
-      const restored = await json<Restored>("operator/backups/restore", "POST", { id: item.id, from: backup, in_place: inPlace });
+      const restored = await json<BackupRestored>("operator/backups/restore", "POST", { id: item.id, from: backup, in_place: inPlace });
       done({ command: `mica backup restore-${kind} ${item.id} --from ${backup}${inPlace ? " --in-place" : ""}` });
       work.show(restoredLines(restored, inPlace).map((line) => <p key={line}>{line}</p>));
     },

@@ -1,7 +1,6 @@
 /** Forms that request a certificate and validate its names. */
-import { done } from "../data/api.ts";
+import { done, quoted } from "../data/api.ts";
 import { acm, createValidationRecords, describeCertificate } from "../data/certificates.ts";
-import { quoted } from "../data/tools.ts";
 import type { Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { certificates as w } from "../words/certificates.ts";

@@ -1,21 +1,22 @@
 /** Forms that import a roster and create sign-in links. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { importRoster, newLinks, type Change, type Imported, type ImportOptions, type Links, type Person, type Student } from "../data/classes.ts";
+import { importRoster, newLinks, type ImportOptions } from "../data/classes.ts";
 import { save } from "../data/key.ts";
+import type { Person, RosterResult, SignInLinks, Student } from "../data/types.gen.ts";
 import type { Form, Values } from "../parts/form.ts";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";
 import { classWords as w } from "../words/classes.ts";
 
 const details = (p: Person): string => [p.name, p.email, p.username, p.student_id].filter((text) => text !== "").join(" · ");
 
-function summary(r: Imported): string {
-  const n = (...actions: Change["action"][]): number => r.changes.filter((c) => actions.includes(c.action)).length;
+function summary(r: RosterResult): string {
+  const n = (...actions: string[]): number => (r.changes ?? []).filter((c) => actions.includes(c.action)).length;
   return w.summary(n("add"), n("update", "restore"), r.unchanged, n("keep", "suspend"));
 }
 
 function Preview({ name, file, options }: { name: string; file: File; options: ImportOptions }): VNode {
-  const [[result, wrong], set] = useState<[Imported | null, unknown]>([null, null]);
+  const [[result, wrong], set] = useState<[RosterResult | null, unknown]>([null, null]);
   useEffect(() => {
     let current = true;
     set([null, null]);
@@ -23,14 +24,14 @@ function Preview({ name, file, options }: { name: string; file: File; options: I
     return () => void (current = false);
   }, [file, JSON.stringify(options)]);
   if (result === null) return wrong === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={wrong} />;
-  const f = result.format, columns = f.columns.map((c) => `${c.number}=${c.field}`).join(", ");
+  const f = result.format, columns = (f.columns ?? []).map((c) => `${c.number}=${c.field}`).join(", ");
   return (
     <>
       <p role="status"><b>{summary(result)}</b> <span class="quiet">{w.format(f.encoding, f.separator, columns)}</span></p>
       {f.guessed && <p class="notice warn">{w.guessed}</p>}
       <div class="credentials" tabIndex={0} role="group" aria-label={w.preview}>
-        {f.notes.map((n) => <p class="quiet">{w.note(n.line, n.text)}</p>)}
-        <dl class="facts">{result.changes.map((c) => <>
+        {f.notes?.map((n) => <p class="quiet">{w.note(n.line, n.text)}</p>)}
+        <dl class="facts">{result.changes?.map((c) => <>
           <dt>{w.actions[c.action]}</dt>
           <dd><bdi>{details(c)}</bdi>{c.before !== undefined && <div class="quiet">{w.was} <bdi>{details(c.before)}</bdi></div>}</dd>
         </>)}</dl>
@@ -39,15 +40,15 @@ function Preview({ name, file, options }: { name: string; file: File; options: I
   );
 }
 
-function IssuedLinks({ name, of }: { name: string; of: Links }): VNode | null {
-  const first = of.links[0];
+function IssuedLinks({ name, of }: { name: string; of: SignInLinks }): VNode | null {
+  const links = of.links ?? [], first = links[0];
   return first === undefined ? null : (
     <>
-      <p><b>{w.issued(of.links.length)}</b> {w.once(new Date(first.expires).toLocaleDateString("en-GB", { dateStyle: "long" }))}</p>
+      <p><b>{w.issued(links.length)}</b> {w.once(new Date(first.expires).toLocaleDateString("en-GB", { dateStyle: "long" }))}</p>
       {/^(localhost$|127\.|\[::1\])/.test(location.hostname) && <p class="notice warn">{w.loopback}</p>}
       <div><button class="btn" onClick={() => save(`${name}-links.csv`, of.csv ?? "")}>{w.download}</button></div>
       <div class="credentials" tabIndex={0} role="group" aria-label={w.links}>
-        {of.links.map((l) => <div class="row"><bdi class="cut">{details(l)}</bdi><span class="push"><Copy text={() => l.url} /></span></div>)}
+        {links.map((l) => <div class="row"><bdi class="cut">{details(l)}</bdi><span class="push"><Copy text={() => l.url} /></span></div>)}
       </div>
     </>
   );
@@ -90,7 +91,7 @@ export const linksForm = (name: string, student?: Student): Form => ({
   fields: [{ kind: "number", name: "days", label: w.validFor, initial: 14, min: 1, max: 90 }],
   run: async (v, work) => {
     const issued = await newLinks(name, student === undefined ? [] : [student.account], v.number("days"));
-    if (issued.links.length === 0) throw new Error(w.nobodyWaits);
+    if (!issued.links?.length) throw new Error(w.nobodyWaits);
     work.show(<IssuedLinks name={student?.account_name ?? name} of={issued} />);
   },
 });

@@ -1,8 +1,8 @@
 /** Forms that create, change, stop and delete a class. */
 import type { VNode } from "preact";
-import type { Contents } from "../data/account-state.ts";
 import { json } from "../data/api.ts";
-import { classRoute, type Class } from "../data/classes.ts";
+import { classRoute } from "../data/classes.ts";
+import type { AccountContents, Class, ClassStopped } from "../data/types.gen.ts";
 import { classLink } from "../data/visit.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
@@ -32,7 +32,7 @@ const initially = (n?: number): { initial?: number } => (n === undefined ? {} : 
 const settingFields = (c?: Class): FormField[] => [
   { kind: "text", name: "ends", label: w.columns.ends, help: w.endsHelp, placeholder: "YYYY-MM-DD", optional: true, initial: lastDay(c?.ends) },
   ...Object.entries(quotaLabels).map(([name, label]): FormField =>
-    ({ kind: "number", name, label, min: 0, optional: true, ...initially(c?.quotas[name]) })),
+    ({ kind: "number", name, label, min: 0, optional: true, ...initially(c?.quotas?.[name]) })),
   {
     kind: "number", name: "budget", label: w.columns.budget, help: w.budgetHelp, min: 0, step: "any", optional: true,
     ...initially(c?.budget || undefined),
@@ -71,17 +71,17 @@ export const stopForm = (name: string): Form => ({
   text: w.stopText,
   danger: true,
   run: async (_, work) => {
-    const { stopped } = await json<{ stopped: string[] }>(classRoute(name, "stop"), "POST");
-    work.show(<p>{w.stopped(stopped.length)}</p>);
+    const { stopped } = await json<ClassStopped>(classRoute(name, "stop"), "POST");
+    work.show(<p>{w.stopped(stopped?.length ?? 0)}</p>);
   },
 });
 
-const Inventory = ({ of }: { of: Contents }): VNode =>
+const Inventory = ({ of }: { of: AccountContents }): VNode =>
   <div class="credentials" tabIndex={0} role="group" aria-label={w.contents}><Resources of={of} /><Losses of={of} /></div>;
 
 export const deleteForm = async (name: string): Promise<Form> => ({
   action: w.delete,
-  text: <><p>{w.deleteText}</p><Inventory of={await json<Contents>(classRoute(name, "contents"))} /></>,
+  text: <><p>{w.deleteText}</p><Inventory of={await json<AccountContents>(classRoute(name, "contents"))} /></>,
   danger: true,
   fields: [{ kind: "text", name: "name", label: w.confirm, help: w.confirmHelp(name) }],
   run: async (v) => {

@@ -1,10 +1,10 @@
 /** Forms for budgets and cost allocation tags. */
 import { listUsage } from "../data/accounts.ts";
-import { done } from "../data/api.ts";
-import { alertText, changeBudget, setAccountBudget, type AccountBudget, type Alert, type Budget } from "../data/budgets.ts";
+import { done, quoted } from "../data/api.ts";
+import { alertText, changeBudget, setAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
 import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
-import { quoted } from "../data/tools.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
+import type { AccountBudget } from "../data/types.gen.ts";
 import type { Choice, Form, FormField, Values } from "../parts/form.ts";
 import { budgetWords as w, costWords } from "../words/costs.ts";
 
@@ -89,7 +89,7 @@ export const accountBudget = (b?: AccountBudget): Form => ({
     { kind: "text", name: "from", label: w.from, help: w.fromHelp, placeholder: "YYYY-MM-DD", optional: true, initial: b?.from ?? "" },
     { kind: "text", name: "to", label: w.to, placeholder: "YYYY-MM-DD", optional: true, initial: b?.to ?? "" },
     { kind: "check", name: "stops", label: w.stops, initial: b?.stops ?? true },
-    { kind: "lines", name: "notify", label: w.notify, help: w.notifyHelp, optional: true, initial: b?.notify.join("\n") ?? "" },
+    { kind: "lines", name: "notify", label: w.notify, help: w.notifyHelp, optional: true, initial: b?.notify?.join("\n") ?? "" },
   ],
   run: (v) => setAccountBudget(v.text("account"), {
     amount: v.number("amount"), period: v.text("period"), from: v.text("from"), to: v.text("to") || "never",

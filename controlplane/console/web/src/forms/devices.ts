@@ -1,8 +1,9 @@
 /** Forms for the operator's device inventory, and for the devices of an instance. */
 import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { addDevice, changeDevice, devicesInTags, devicesTag, listCandidates, type Device } from "../data/devices.ts";
+import { addDevice, changeDevice, devicesInTags, devicesTag, listCandidates } from "../data/devices.ts";
 import { accountName } from "../data/fleet-search.ts";
+import type { Device } from "../data/types.gen.ts";
 import { choicesOf, type Form } from "../parts/form.ts";
 import { deviceWords as w } from "../words/devices.ts";
 

@@ -9,7 +9,7 @@ import { dnsWords as w } from "../words/dns.ts";
 
 const labelled = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
 
-const inAllRegions = async <T>(list: (region: string) => Promise<T[]>): Promise<T[]> => (await Promise.all((cloud.session?.regions ?? []).map((r) => list(r)))).flat();
+const inAllRegions = async <T>(list: (region: string) => Promise<T[]>): Promise<T[]> => (await Promise.all(cloud.regions.map((r) => list(r)))).flat();
 
 const vpcField: FormField = {
   kind: "select", name: "vpc", label: w.zone.vpc, none: w.zone.noVPCs,

@@ -1,9 +1,8 @@
 /** Forms that drain a host and undo the drain. */
-import { done, json } from "../data/api.ts";
-import { cloud, type Host } from "../data/cloud.ts";
+import { done, json, quoted } from "../data/api.ts";
+import { cloud } from "../data/cloud.ts";
 import { accountName } from "../data/fleet-search.ts";
-import type { FleetInstance } from "../data/fleet.ts";
-import { quoted } from "../data/tools.ts";
+import type { FleetInstance, Host, Started } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
 import { words } from "../words.ts";
 import { hostWords as w } from "../words/hosts.ts";
@@ -45,8 +44,8 @@ export function startDrainedForm(h: Host): Form {
       const left = stopped.filter((i) => !started.has(i.ID)), reasons: Record<string, string> = {}; // a second try skips what has started
       for (let n = 0; n < left.length; n += batch) {
         const instances = left.slice(n, n + batch).map((i) => i.ID);
-        const got = await json<{ started: string[]; failed: Record<string, string> }>(`operator/hosts/${h.ID}/start-drained`, "POST", { instances });
-        for (const id of got.started) started.add(id);
+        const got = await json<Started>(`operator/hosts/${h.ID}/start-drained`, "POST", { instances });
+        for (const id of got.started ?? []) started.add(id);
         Object.assign(reasons, got.failed);
       }
       await cloud.operator();

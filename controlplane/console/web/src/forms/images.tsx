@@ -1,7 +1,6 @@
 /** The three ways to get an image. Each starts an import, which the Images page then shows. */
 import type { VNode } from "preact";
-import { quoted } from "../data/tools.ts";
-import { done } from "../data/api.ts";
+import { done, quoted } from "../data/api.ts";
 import { offeredArchitectures } from "../data/architectures.ts";
 import { cloud } from "../data/cloud.ts";
 import { importImage, loadCatalog, nameOfFile, type CatalogEntry } from "../data/images.ts";

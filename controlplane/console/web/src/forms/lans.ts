@@ -1,9 +1,8 @@
 /** The operator's forms that add, edit and remove a LAN. */
 import { listUsage } from "../data/accounts.ts";
-import { done, json } from "../data/api.ts";
+import { done, json, quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import type { OperatedLAN } from "../data/lans.ts";
-import { quoted } from "../data/tools.ts";
+import type { OperatedLAN } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { lanWords } from "../words/lans.ts";
 
@@ -17,7 +16,7 @@ const settingFields = (l?: OperatedLAN): FormField[] => [
   { kind: "lines", name: "hosts", label: w.hosts, help: w.hostsHelp, optional: true, initial: pairs(l?.host_devices ?? {}).join("\n") },
   {
     kind: "several", name: "accounts", label: w.accounts, help: w.accountsHelp, optional: l !== undefined,
-    initial: l?.accounts.map((a) => a.id) ?? [cloud.session?.account ?? ""],
+    initial: l?.accounts?.map((a) => a.id) ?? [cloud.session?.account ?? ""],
     choices: async () => (await listUsage()).map((a) => ({ value: a.id, label: a.name || a.id })),
   },
 ];
@@ -53,8 +52,8 @@ export const editLANForm = (l: OperatedLAN): Form => ({
   text: w.editText,
   fields: settingFields(l),
   run: async (v) => {
-    const typed = settingsOf(v), had = l.accounts.map((a) => a.id), chosen = v.list("accounts");
-    const reset = Object.fromEntries(Object.keys(l.host_devices).map((host) => [host, "default"]));
+    const typed = settingsOf(v), had = (l.accounts ?? []).map((a) => a.id), chosen = v.list("accounts");
+    const reset = Object.fromEntries(Object.keys(l.host_devices ?? {}).map((host) => [host, "default"]));
     const settings = { ...typed, host_devices: { ...reset, ...typed.host_devices } };
     const grant = chosen.filter((id) => !had.includes(id)), revoke = had.filter((id) => !chosen.includes(id));
     await json(`operator/lans/${l.name}/change`, "POST", { ...settings, grant, revoke });
@@ -67,9 +66,9 @@ export const editLANForm = (l: OperatedLAN): Form => ({
 export const removeLANForm = (l: OperatedLAN): Form => ({
   action: w.remove,
   danger: true,
-  text: w.removes(l.name, l.instances.length),
+  text: w.removes(l.name, l.instances?.length ?? 0),
   run: async () => {
-    const force = l.instances.length > 0;
+    const force = (l.instances ?? []).length > 0;
     await json(`operator/lans/${l.name}/remove?force=${force}`, "POST");
     done({ command: `mica lan rm ${l.name}${force ? " --force" : ""}` });
   },

@@ -1,13 +1,11 @@
 /** The operator's forms for prices and offerings, and the form that buys an offering. */
-import { done, ec2, json } from "../data/api.ts";
+import { done, ec2, json, quoted } from "../data/api.ts";
 import { savingsPlans, type Offering } from "../data/commitments.ts";
-import { quoted } from "../data/tools.ts";
+import type { Price } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { priceWords } from "../words/prices.ts";
 
 const { prices: w, offerings: o } = priceWords;
-
-export interface Price { readonly name: string; readonly price: number; readonly unit: string; readonly default: boolean }
 
 /** A price of null returns to its default. */
 export async function setPrice(name: string, price: number | null): Promise<void> {

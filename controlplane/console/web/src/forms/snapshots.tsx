@@ -1,7 +1,8 @@
 /** The forms that take a snapshot of an instance, roll it back, clone it, and create an image from it. */
 import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { instanceSnapshots, rollbackEffects, startClone, startRollback, takeSnapshot, type InstanceSnapshot } from "../data/instance-snapshots.ts";
+import { instanceSnapshots, rollbackEffects, startClone, startRollback, takeSnapshot } from "../data/instance-snapshots.ts";
+import type { InstanceSnapshot } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { snapshotWords as w } from "../words/storage.ts";

@@ -5,6 +5,7 @@ import { toCIDR } from "../data/cidr.ts";
 import { cloud } from "../data/cloud.ts";
 import { ipv6BlocksOf, setVpcIPv6 } from "../data/ipv6.ts";
 import { rename, type Resource } from "../data/resources.ts";
+import type { Recipes } from "../data/types.gen.ts";
 import { suggestVpcBlock } from "../data/vpc-create.ts";
 import { deleteVpc, partsOf, withKind } from "../data/vpc-delete.ts";
 import { useTypedAnswer } from "../parts/answer.ts";
@@ -15,14 +16,14 @@ import { nameField, zonesOf } from "./network-fields.ts";
 
 const w = net.vpc;
 
-const orderOf = (v: Values): object => ({
+const orderOf = (v: Values): Recipes["vpc"] => ({
   name: v.text("name"), cidr: toCIDR(v.text("cidr")), zones: v.text("zones").split(" ").filter((z) => z !== ""),
   public: v.checked("public"), private: v.checked("private"), nat: v.checked("nat"), ipv6: v.checked("ipv6"),
 });
 
 /** The subnets that the wizard will create, or why it cannot. */
-function Subnets({ order }: { order: object }): VNode | null {
-  const [subnets, wrong] = useTypedAnswer<{ name: string; cidr: string; zone: string }[]>("vpc-plan", JSON.stringify(order));
+function Subnets({ order }: { order: Recipes["vpc"] }): VNode | null {
+  const [subnets, wrong] = useTypedAnswer<Recipes["subnet"][]>("vpc-plan", JSON.stringify(order));
   if (subnets === null) return wrong === null ? null : <p class="quiet">{messageOf(wrong)}</p>;
   if (subnets.length === 0) return <p class="quiet">{w.noSubnets}</p>;
   const rows = subnets.map((s) => <><dt>{s.name}</dt><dd>{s.cidr} <span class="faint p2">{s.zone}</span></dd></>);
@@ -39,7 +40,7 @@ function preview(v: Values): VNode {
 
 /** The wizard. It opens without suggestions if they cannot be loaded; the zone field then shows the reason. */
 export async function vpcWizard(): Promise<Form> {
-  const regions = cloud.session?.regions ?? [];
+  const regions = cloud.regions;
   const [cidr, zones] = await Promise.all([suggestVpcBlock(regions).catch(() => ""), zonesOf(regions[0] ?? "").catch(() => [])]);
   const zoneChoices = async (v: Values) => (await zonesOf(v.region)).map((_, n, all) => ({ value: all.slice(0, n + 1).join(" "), label: String(n + 1) }));
   return {

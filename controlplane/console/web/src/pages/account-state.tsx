@@ -1,9 +1,10 @@
 /** The operator's page of one account: its state, what it owns, and the buttons that suspend, reset and delete it. */
 import type { VNode } from "preact";
-import { contentsOf, type AccountStatus, type Contents } from "../data/account-state.ts";
+import { contentsOf } from "../data/account-state.ts";
 import { listUsage } from "../data/accounts.ts";
+import { quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import { quoted } from "../data/tools.ts";
+import type { AccountContents, AccountUsage } from "../data/types.gen.ts";
 import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/account-state.tsx";
 import { Frame } from "../frame.tsx";
 import { Id } from "../parts/cells.tsx";
@@ -13,12 +14,12 @@ import { Status } from "../parts/status.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { accountStateWords as w } from "../words/account-state.ts";
 
-async function load(id: string): Promise<(AccountStatus & Contents) | undefined> {
+async function load(id: string): Promise<(AccountUsage & AccountContents) | undefined> {
   const account = (await listUsage()).find((a) => a.id === id);
   return account && { ...(await contentsOf(id, "delete")), ...account };
 }
 
-function Buttons({ account }: { account: AccountStatus }): VNode {
+function Buttons({ account }: { account: AccountUsage }): VNode {
   const { state } = account, foreign = account.id !== cloud.session?.account;
   return (
     <span class="push row wrap">
@@ -33,7 +34,7 @@ function Buttons({ account }: { account: AccountStatus }): VNode {
 
 export function AccountState({ id }: { id: string }): VNode {
   const [account, failure] = useResource(() => load(id), true);
-  const name = account?.name ?? id, state = account?.state ?? "active";
+  const name = account?.name ?? id, state = account?.state ?? "active"; // a leader of an older release reports no state
   return (
     <Frame title={name} command={`mica account delete ${quoted(id)} --dry-run`}>
       <div class="head">
@@ -49,7 +50,7 @@ export function AccountState({ id }: { id: string }): VNode {
             <div role="status">{[...(account.waiting ?? []), w.continues].map((line) => <p key={line} class="reason">{line}</p>)}</div>
           )}
           <Part title={w.resources}><Resources of={account} /></Part>
-          {account.losses.length > 0 && id !== cloud.session?.account && <Part title={w.losses}><Losses of={account} /></Part>}
+          {(account.losses ?? []).length > 0 && id !== cloud.session?.account && <Part title={w.losses}><Losses of={account} /></Part>}
         </>
       )}
     </Frame>

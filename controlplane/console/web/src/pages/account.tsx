@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json, target } from "../data/api.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
+import type { ListedSession, Quota } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { List, type Row } from "../parts/list.tsx";
 import { Condition, Mark } from "../parts/mark.tsx";
@@ -41,7 +42,7 @@ function Log(): VNode {
   const [events, set] = useState<readonly Event[] | null>(null);
   const [more, setMore] = useState<Readonly<Record<string, string>>>({});
   const [busy, wrong, run] = useWork();
-  const regions = c.session?.regions ?? [];
+  const regions = c.regions;
   const look = (tokens: Readonly<Record<string, string>> | null): void => run(async () => {
     const by = /^[A-Z][A-Za-z]+$/.test(find) ? "EventName" : /^[a-z]+-[0-9a-f]{8,}$/.test(find) ? "ResourceName" : "Username";
     const asked = tokens === null ? regions : regions.filter((r) => tokens[r] !== undefined);
@@ -80,8 +81,6 @@ function Log(): VNode {
   );
 }
 
-interface Quota { readonly name: string; readonly limit: number; readonly used?: number }
-
 /** What is as good as no limit is shown as none. */
 const endless = 1e9;
 const share = (q: Quota): number => (q.used ?? 0) / q.limit;
@@ -97,14 +96,12 @@ const Quotas = (): VNode => (
   </>
 );
 
-interface Session { readonly id: string; readonly issued: string; readonly ends: string; readonly from: string; readonly agent: string; readonly here: boolean }
-
 /** What a browser calls itself, as people call it. */
 const browser = (agent: string): string => agent.match(/(Firefox|Edg|OPR|Chrome|Safari)\//)?.[1]?.replace("Edg", "Edge").replace("OPR", "Opera") ?? agent.slice(0, 40);
 const system = (agent: string): string => agent.match(/Android|iPhone|iPad|Windows|Mac OS X|Linux/)?.[0] ?? "";
 
 const Sessions = (): VNode => (
-  <List global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<Session[]>("sessions")).map((s): Row => ({
+  <List global title={w.sessions} none={w.noSessions} columns={[[w.browser], [w.from, "p2"], [w.since], [w.until, "p2"]]} load={async () => (await json<ListedSession[]>("sessions")).map((s): Row => ({
     id: s.id, cells: [<>{s.here ? <Condition is="running">{w.here}</Condition> : [browser(s.agent), system(s.agent)].filter((t) => t !== "").join(", ")}</>, s.from, <time title={moment(new Date(s.issued))}>{w.ago(since(new Date(s.issued)))}</time>, <time>{moment(new Date(s.ends)).slice(0, 17)}</time>],
     actions: s.here ? [] : [{ name: w.end, sure: w.ends(s.from), run: () => json(`sessions/${s.id}`, "DELETE") }],
   }))} />

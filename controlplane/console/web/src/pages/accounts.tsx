@@ -1,8 +1,9 @@
 /** All accounts with their use of quotas. For the operator. */
 import type { VNode } from "preact";
-import { listUsage, unlimited, type Quota, type Usage } from "../data/accounts.ts";
+import { listUsage, unlimited } from "../data/accounts.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
+import type { AccountUsage, Quota } from "../data/types.gen.ts";
 import { createAccountsForm, quotasForm } from "../forms/accounts.tsx";
 import { runLimitsForm } from "../forms/auto-stop.ts";
 import { Frame } from "../frame.tsx";
@@ -22,7 +23,7 @@ function Used({ of }: { of: Quota }): VNode {
   );
 }
 
-function row(a: Usage, region: string, severalRegions: boolean): Row {
+function row(a: AccountUsage, region: string, severalRegions: boolean): Row {
   const name = a.id === cloud.session?.account ? `${a.name || a.id} (${w.operator})` : a.name;
   return {
     id: `${a.id} ${region}`,
@@ -38,7 +39,7 @@ function row(a: Usage, region: string, severalRegions: boolean): Row {
 
 export function Accounts(): VNode {
   const c = useCloud();
-  const severalRegions = (c.session?.regions.length ?? 0) > 1, t = w.columns;
+  const severalRegions = c.regions.length > 1, t = w.columns;
   const columns = [
     [t.name], [t.id, "p3"], [accountStateWords.state, "p2"], ...(severalRegions ? [[t.region] as const] : []),
     [t.instances, "num p2"], [t.vcpus, "num"], [w.memoryColumn, "num p3"], [t.storage, "num p2"], [t.snapshots, "num p3"],

@@ -2,8 +2,9 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { done, json } from "../data/api.ts";
-import { cloud, type Host } from "../data/cloud.ts";
-import { createToken, joining, openClusterPort, type Joining, type Token } from "../data/joining.ts";
+import { cloud } from "../data/cloud.ts";
+import { createToken, joining, openClusterPort, type Joining } from "../data/joining.ts";
+import type { Host, JoinToken } from "../data/types.gen.ts";
 import { openForm, type Form, type FormField } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -38,7 +39,7 @@ function addHostForm(before: Joining): Form {
   };
 }
 
-function Commands({ server, token }: { server: Joining; token: Token }): VNode {
+function Commands({ server, token }: { server: Joining; token: JoinToken }): VNode {
   const flags = `--join https://${server.Address} --token ${token.Token}`;
   return (
     <>

@@ -1,7 +1,7 @@
 /** Resources that cost money but are hardly used. The operator sees those of all accounts. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { allAdvice, ownAdvice, type AdviceItem } from "../data/advice.ts";
+import { allAdvice, ownAdvice, type Hint } from "../data/advice.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { Link } from "../parts/cells.tsx";
 import { List, type Row } from "../parts/list.tsx";
@@ -15,21 +15,21 @@ function pageOf(id: string): string {
   return `/storage?${id.startsWith("vol-") ? "volumes" : "volume-snapshots"}=${id}`;
 }
 
-function Resource({ of }: { of: AdviceItem }): VNode {
+function Resource({ of }: { of: Hint }): VNode {
   const name = of.tags?.["Name"] || of.resource;
   return of.account === cloud.session?.account ? <Link to={pageOf(of.resource)} name={name} /> : <span class="name" title={of.resource}>{name}</span>;
 }
 
 export function AdvicePage(): VNode {
-  const { session } = useCloud(), operator = session?.operator === true, severalRegions = (session?.regions.length ?? 0) > 1, t = w.columns;
+  const c = useCloud(), operator = c.session?.operator === true, severalRegions = c.regions.length > 1, t = w.columns;
   const [total, setTotal] = useState("");
   const columns = [
     [t.resource], ...(operator ? [[t.account, "p2"] as const] : []), ...(severalRegions ? [[t.region, "p3"] as const] : []),
     [t.advice], [t.saving, "num p2"],
   ] as const;
   const load = async (region: string): Promise<Row[]> => {
-    const { currency, items } = await (operator ? allAdvice() : ownAdvice(region));
-    const amount = (n: number): string => `${n.toFixed(2)} ${currency}`; // without separators, so that the column sorts by value
+    const advice = await (operator ? allAdvice() : ownAdvice(region)), items: readonly Hint[] = advice.items ?? [];
+    const amount = (n: number): string => `${n.toFixed(2)} ${advice.currency}`; // without separators, so that the column sorts by value
     setTotal(items.length === 0 ? "" : w.total(amount(items.reduce((sum, x) => sum + x.monthly_saving, 0))));
     return items.map((x) => ({
       id: x.resource, actions: [],

@@ -12,7 +12,7 @@ import { Tick } from "./launch-fields.tsx";
 
 /** Describes the operator's limits. The text is empty if there are none, or if the user may not read them. */
 function useOperatorLimits(): string {
-  const [l] = useAnswer(() => ownRunLimits(cloud.session?.regions[0] ?? ""));
+  const [l] = useAnswer(() => ownRunLimits(cloud.firstRegion));
   return l === undefined || l.max_run_time + l.idle_stop === "" ? "" : w.byOperator(l.max_run_time, l.idle_stop);
 }
 

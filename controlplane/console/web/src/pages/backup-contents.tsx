@@ -2,24 +2,14 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { json } from "../data/api.ts";
+import type { BackupItem } from "../data/types.gen.ts";
 import { restoreForm } from "../forms/backups.tsx";
 import { Called, Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { count } from "../words.ts";
 import { backupWords as w } from "../words/backups.ts";
 
-interface Item {
-  readonly id: string;
-  readonly name: string;
-  readonly account: string;
-  readonly account_name: string;
-  readonly size_gib: number;
-  /** The instance that a volume was attached to. */
-  readonly instance?: string;
-  readonly deleted?: boolean;
-}
-
-function rows(backup: string, items: readonly Item[]): Row[] {
+function rows(backup: string, items: readonly BackupItem[]): Row[] {
   const names = new Map(items.map((x) => [x.id, x.name || x.id]));
   return items.map((x) => {
     const name = x.name || (x.instance === undefined ? x.id : w.volumeOf(names.get(x.instance) ?? x.instance));
@@ -38,7 +28,7 @@ function rows(backup: string, items: readonly Item[]): Row[] {
 
 export function BackupContents({ id }: { id: string }): VNode {
   // The server reads the backup's saved state for this, and a backup does not change, so the page asks once.
-  const things = useMemo(async () => rows(id, await json<Item[]>(`operator/backups/${id}/contents`)), [id]), t = w.itemColumns;
+  const things = useMemo(async () => rows(id, await json<BackupItem[]>(`operator/backups/${id}/contents`)), [id]), t = w.itemColumns;
   return (
     <>
       <div class="head"><h1>{w.contentsOf(id)}</h1><a href="/backups">{w.back}</a></div>

@@ -1,10 +1,10 @@
 /** The cloud's backups: their health, schedule and history. For the operator. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { done, json } from "../data/api.ts";
-import { useBackups, type Backup, type Backups as State } from "../data/backups.ts";
+import { done, json, quoted } from "../data/api.ts";
+import { useBackups } from "../data/backups.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
-import { quoted } from "../data/tools.ts";
+import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts";
 import { scheduleForm, turnOffForm } from "../forms/backups.tsx";
 import { Frame } from "../frame.tsx";
 import { When } from "../parts/cells.tsx";
@@ -23,23 +23,23 @@ async function backUpNow(): Promise<string> {
   const b = await json<Backup>("operator/backups/now", "POST");
   done({ command: "mica backup now" });
   if (b.state !== "complete") throw new Error(w.notComplete(b.id, b.state, b.reasons ?? []));
-  return w.backedUp(b.id, b.volumes, b.images, b.buckets ?? 0);
+  return w.backedUp(b.id, b.volumes, b.images, b.buckets ?? 0); // a leader of an older release counts no buckets
 }
 
 async function verify(id: string): Promise<string> {
-  const { bytes } = await json<{ bytes: number }>(`operator/backups/verify?volume=${id}`, "POST");
+  const { bytes } = await json<BackupVerified>(`operator/backups/verify?volume=${id}`, "POST");
   done({ command: `mica backup verify ${id}` });
   return w.verified(id, bytes);
 }
 
-function Health({ of, stale }: { of: State; stale: boolean }): VNode {
+function Health({ of, stale }: { of: BackupStatus; stale: boolean }): VNode {
   if (stale) return <Condition is="stopped">{w.health.unknown}</Condition>;
   if (!of.enabled) return <Condition is="stopped">{w.health.off}</Condition>;
   if (of.problems !== undefined) return <Condition is="failed">{w.health.bad}</Condition>;
   return of.last_good === undefined ? <Condition is="pending">{w.health.first}</Condition> : <Condition is="running">{w.health.good}</Condition>;
 }
 
-function Facts({ of }: { of: State }): VNode {
+function Facts({ of }: { of: BackupStatus }): VNode {
   const last = of.last_good === undefined ? null : new Date(of.last_good), note = w.access[of.access ?? ""];
   return (
     <dl class="facts">
@@ -91,7 +91,7 @@ function History({ all, busy, run }: { all: readonly Backup[]; busy: boolean; ru
   );
 }
 
-function Configured({ state, failure }: { state: State; failure: unknown }): VNode {
+function Configured({ state, failure }: { state: BackupStatus; failure: unknown }): VNode {
   const [busy, wrong, work] = useWork();
   const [status, setStatus] = useState("");
   const run: Run = (text, f) => work(async () => {

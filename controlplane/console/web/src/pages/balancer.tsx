@@ -1,10 +1,9 @@
 /** The page of a load balancer: its addresses, listeners, target groups and targets. */
 import type { VNode } from "preact";
-import { elb, type Node } from "../data/api.ts";
+import { elb, quoted, type Node } from "../data/api.ts";
 import { listBalancers, listListeners, listTargetGroups, nameInARN, nodesOf, type Balancer } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
 import { failedWith, labelsOf } from "../data/resources.ts";
-import { quoted } from "../data/tools.ts";
 import {
   addListenerForm, addressTypeForm, addTargetsForm, clientAddressForm, deleteBalancerForm, healthCheckForm, removeListenerForm,
 } from "../forms/balancers.ts";

@@ -1,9 +1,8 @@
 /** The list of buckets, and the frame of a bucket's pages. */
 import type { VNode } from "preact";
-import { pages, type Node } from "../data/api.ts";
+import { pages, quoted, type Node } from "../data/api.ts";
 import { useObjectUploads } from "../data/s3-uploads.ts";
 import { report, s3, type Query } from "../data/s3.ts";
-import { quoted } from "../data/tools.ts";
 import { createBucket } from "../forms/buckets.tsx";
 import { Frame } from "../frame.tsx";
 import { Link, When } from "../parts/cells.tsx";

@@ -1,11 +1,10 @@
 /** The account's budgets, and for the operator the budgets of all accounts. */
 import type { VNode } from "preact";
 import { json } from "../data/api.ts";
-import {
-  alertText, changeBudget, listBudgets, operatorBudget, removeAccountBudget, type AccountBudget, type Alert, type Budget,
-} from "../data/budgets.ts";
+import { alertText, changeBudget, listBudgets, operatorBudget, removeAccountBudget, type Alert, type Budget } from "../data/budgets.ts";
 import { useCloud } from "../data/cloud.ts";
 import { money } from "../data/money.ts";
+import type { AccountBudget } from "../data/types.gen.ts";
 import { accountBudget, addAlert, changeAmount, createBudget, removeAlert } from "../forms/costs.ts";
 import { Called, Link } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";

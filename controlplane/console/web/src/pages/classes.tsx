@@ -1,10 +1,11 @@
 /** All classes, and one class with its students. For the operator. */
 import type { VNode } from "preact";
-import { classUsage, listClasses, listStudents, type Class, type Student } from "../data/classes.ts";
+import { classUsage, listClasses, listStudents } from "../data/classes.ts";
 import { useCloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
+import type { Class, Student } from "../data/types.gen.ts";
 import { beginVisit, classLink } from "../data/visit.ts";
 import { removalForm, resumeForm } from "../forms/account-state.tsx";
 import { importForm, linksForm } from "../forms/class-roster.tsx";
@@ -76,7 +77,7 @@ function ClassPage({ name }: { name: string }): VNode {
   if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : wrong} /></>;
   const settings = [
     [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
-    ...Object.entries(c.quotas).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
+    ...Object.entries(c.quotas ?? {}).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),
   ];
   return (
     <>

@@ -82,7 +82,7 @@ const connectionRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, 
 
 export function ClientVpn({ id }: { id: string }): VNode {
   const [e, failure] = useResource(async () =>
-    (await Promise.all((cloud.session?.regions ?? []).map((region) => describe(region, "clientVpn", { "endpoint-id": id })))).flat()[0]);
+    (await Promise.all(cloud.regions.map((region) => describe(region, "clientVpn", { "endpoint-id": id })))).flat()[0]);
   const [, wrong, run] = useWork();
   if (e === null) return <p>{words.rules.missing(id)}</p>;
   if (e === undefined) return <ErrorMessage of={failure} />;

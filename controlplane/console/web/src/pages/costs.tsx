@@ -1,12 +1,12 @@
 /** The cost report. The address keeps its period, its grouping, and the operator's choice of a class or an account. */
 import type { VNode } from "preact";
+import { quoted } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import {
   activeTags, exportReport, granularityOf, groupOf, lastDay, loadReport, monthStart, scopesOf, totalOf, type Query, type Report, type Row,
 } from "../data/costs.ts";
 import { save } from "../data/key.ts";
 import { money } from "../data/money.ts";
-import { quoted } from "../data/tools.ts";
 import { allocationTags } from "../forms/costs.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { FormButton } from "../parts/form-button.tsx";

@@ -1,6 +1,7 @@
 /** The teacher's table of accounts by exercise. For the operator. */
 import type { VNode } from "preact";
-import { listProgress, type ExerciseProgress } from "../data/course.ts";
+import { listProgress } from "../data/course.ts";
+import type { ExerciseProgress } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
@@ -23,7 +24,7 @@ export function CourseProgress({ ofClass = "" }: { ofClass?: string }): VNode {
     <Part title={w.title}>
       <ErrorMessage of={wrong} />
       {rows?.length === 0 && <p class="quiet">{w.none}</p>}
-      {columns !== undefined && (
+      {columns && (
         <div class="course-progress" tabIndex={0}>
           <table class="table">
             <thead><tr><th>{w.account}</th>{columns.map((e) => <th title={e.Title}>{e.ID}</th>)}<th>{w.latest}</th></tr></thead>
@@ -31,7 +32,7 @@ export function CourseProgress({ ofClass = "" }: { ofClass?: string }): VNode {
               {rows?.map((p) => (
                 <tr key={p.Account}>
                   <td title={p.Account}>{p.Name || p.Account} <bdi class="quiet">{p.Student}</bdi></td>
-                  {p.Exercises.map((e) => <Cell of={e} />)}
+                  {p.Exercises?.map((e) => <Cell of={e} />)}
                   <td>{p.Latest !== undefined && since(new Date(p.Latest))}</td>
                 </tr>
               ))}

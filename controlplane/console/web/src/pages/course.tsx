@@ -20,7 +20,7 @@ const Count = ({ done, all }: { done: number; all: number }): VNode => (
 );
 
 export function Exercises(): VNode {
-  const region = useCloud().session?.regions[0] ?? "";
+  const region = useCloud().firstRegion;
   const [all, wrong] = useResource(() => listExercises(region));
   return (
     <Part title={w.title}>
@@ -119,7 +119,7 @@ function StepRow({ step, n, region, way, done, onPassed }: StepProps): VNode {
 
 /** The choice of instructions and of the region is in the URL, so that Back and the next exercise keep it. */
 export function ExercisePage({ id }: { id: string }): VNode {
-  const regions = useCloud().session?.regions ?? [], { searchParams, search } = useRoute();
+  const regions = useCloud().regions, { searchParams, search } = useRoute();
   const region = regions.find((r) => r === searchParams.get("region")) ?? regions[0] ?? "";
   const way: Way = searchParams.get("way") === "cli" ? "cli" : "console";
   const [loaded, wrong] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));

@@ -1,30 +1,19 @@
 /** The CPU model of each zone, on the Hosts page. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { done, json } from "../data/api.ts";
+import { done, json, quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import { quoted } from "../data/tools.ts";
+import type { CPUModelGroup } from "../data/types.gen.ts";
 import { choicesOf, openForm, type Form } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { cpuWords as w } from "../words/migration.ts";
 
-interface Group {
-  readonly Zone: string;
-  readonly Accel: string;
-  readonly Vendor: string;
-  readonly Hosts: readonly string[];
-  readonly Model: { readonly Name: string };
-  readonly Setting: boolean;
-  readonly Reason: string;
-  readonly Notes: readonly { readonly Text: string; readonly Warning: boolean }[] | null;
-}
-
 const special = [{ value: "auto", label: w.auto }, { value: "current", label: w.current }, { value: "host", label: w.host }];
 
-function modelForm(g: Group, changed: () => void): Form {
-  const names = new Set(cloud.hosts.filter((h) => g.Hosts.includes(h.Name)).flatMap((h) => h.Processor?.Models.split(" ") ?? []));
+function modelForm(g: CPUModelGroup, changed: () => void): Form {
+  const names = new Set(cloud.hosts.filter((h) => g.Hosts?.includes(h.Name)).flatMap((h) => h.Processor?.Models.split(" ") ?? []));
   names.delete("");
   return {
     action: w.set,
@@ -50,7 +39,7 @@ export function CPUModels(): VNode {
 }
 
 function Table({ changed }: { changed: () => void }): VNode | null {
-  const [groups, failure] = useResource(() => json<readonly Group[]>("operator/cpu-models"), true);
+  const [groups, failure] = useResource(() => json<readonly CPUModelGroup[]>("operator/cpu-models"), true);
   if (failure !== null) return <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   if (groups === undefined || groups === null || groups.length === 0) return null;
   return (
@@ -61,7 +50,7 @@ function Table({ changed }: { changed: () => void }): VNode | null {
           <tr key={`${g.Zone} ${g.Accel} ${g.Vendor}`}>
             <td>{g.Zone}</td>
             <td class="p2 quiet">{g.Vendor}, {g.Accel}</td>
-            <td class="num p3">{g.Hosts.length}</td>
+            <td class="num p3">{g.Hosts?.length}</td>
             <td class="tall">
               <span class="state">{g.Notes?.some((n) => n.Warning) === true && <Mark is="warn" />}{g.Model.Name || w.own}</span>
               <p class="why">{g.Reason}</p>

@@ -2,8 +2,9 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { changeDevice, devicesInTags, grantedDevices, listInventory, type Device } from "../data/devices.ts";
+import { changeDevice, devicesInTags, grantedDevices, listInventory } from "../data/devices.ts";
 import { accountName } from "../data/fleet-search.ts";
+import type { Device } from "../data/types.gen.ts";
 import { addDeviceForm, instanceDevicesForm, removeDeviceForm, wipedForm } from "../forms/devices.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import { openForm } from "../parts/form.ts";

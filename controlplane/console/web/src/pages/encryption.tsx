@@ -2,26 +2,12 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { done, json } from "../data/api.ts";
+import type { Encryption as State, HostEncryption } from "../data/types.gen.ts";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { useResource } from "../parts/use-resource.ts";
 import { encryptionWords as w } from "../words/encryption.ts";
-
-interface Host {
-  readonly ID: string;
-  readonly Name: string;
-  readonly Up: boolean;
-  readonly PublicKey: string;
-  readonly Userspace: boolean;
-  readonly Problem: string;
-}
-
-interface State {
-  readonly State: keyof typeof w.states;
-  readonly RotateEverySeconds: number;
-  readonly Hosts: readonly Host[];
-}
 
 const day = 86400;
 const daysOf = (s: State): number => Math.round((s.RotateEverySeconds / day) * 100) / 100;
@@ -44,7 +30,7 @@ const onForm = (now: State, changed: () => void): Form => ({
 
 const offForm = (changed: () => void): Form => ({ action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }, "off", changed) });
 
-function Status({ of }: { of: Host }): VNode {
+function Status({ of }: { of: HostEncryption }): VNode {
   if (of.Problem !== "") return <Condition is="failed">{of.Problem}</Condition>;
   return of.Up ? <Condition is="running">{of.Userspace ? w.userspace : w.ok}</Condition> : <Condition is="stopped">{w.down}</Condition>;
 }
@@ -69,7 +55,7 @@ function Section({ changed }: { changed: () => void }): VNode | null {
     }>
       <ErrorMessage of={wrong ?? failure} />
       <p class="quiet">{w.states[state.State]} {enabled && w.rotation(daysOf(state))}</p>
-      {state.State !== "off" && state.Hosts.length > 0 && (
+      {state.State !== "off" && state.Hosts !== null && state.Hosts.length > 0 && (
         <table class="table">
           <thead><tr><th>{w.columns.host}</th><th class="p2">{w.columns.key}</th><th>{w.columns.status}</th></tr></thead>
           <tbody>{state.Hosts.map((h) => (

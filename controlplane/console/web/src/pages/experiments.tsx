@@ -1,12 +1,12 @@
 /** The lists of experiment templates and experiments, and an experiment's page. */
 import type { VNode } from "preact";
+import { quoted } from "../data/api.ts";
 import type { State as Shape } from "../data/cloud.ts";
 import {
   fis, listAll, nameOf, pageOf, startExperiment, stopExperiment,
   type Experiment, type ExperimentSummary, type ResolvedTarget, type State, type TemplateSummary,
 } from "../data/experiments.ts";
 import { failedWith } from "../data/resources.ts";
-import { quoted } from "../data/tools.ts";
 import { createFromJSON, createTemplate, editTemplate, startForm } from "../forms/experiments.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When, instance } from "../parts/cells.tsx";

@@ -4,7 +4,8 @@ import { useEffect, useState } from "preact/hooks";
 import { autoscaling, cloudwatch, ec2, elb, iam, pages, type Node } from "../data/api.ts";
 import { matching, useCloud, type Cloud } from "../data/cloud.ts";
 import { accountName, searchFleet } from "../data/fleet-search.ts";
-import { fleetLink, type FleetInstance } from "../data/fleet.ts";
+import { fleetLink } from "../data/fleet.ts";
+import type { FleetInstance } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
 import { filterOf } from "../parts/list.tsx";
@@ -64,7 +65,7 @@ export function Find(): VNode {
   const c = useCloud();
   const text = useRoute().searchParams.get("q") ?? "";
   const [others, set] = useState<readonly Hit[] | null>(null);
-  const regions = c.session?.regions ?? [];
+  const regions = c.regions;
   useEffect(() => void c.operator(), [text]);
   useEffect(() => { // what somebody may not list is not found
     void Promise.allSettled([...regions.flatMap(inRegion), ...regions.slice(0, 1).flatMap(inAccount)]).then((got) => set(got.flatMap((g) => (g.status === "fulfilled" ? g.value : []))));

@@ -1,10 +1,11 @@
 /** The instances of all accounts. For the operator, who can open only the instances of the operator account. */
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
+import { quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { accountName, fleetState, searchFleet } from "../data/fleet-search.ts";
-import { fleetLink, useFleet, type FleetInstance } from "../data/fleet.ts";
-import { quoted } from "../data/tools.ts";
+import { fleetLink, useFleet } from "../data/fleet.ts";
+import type { FleetInstance } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Copy, ErrorMessage } from "../parts/parts.tsx";

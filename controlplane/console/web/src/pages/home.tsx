@@ -1,10 +1,11 @@
 import type { VNode } from "preact";
 import { ec2, messageOf } from "../data/api.ts";
 import { useBackups } from "../data/backups.ts";
-import { byNeed, type Cloud, type Host, type Instance } from "../data/cloud.ts";
+import { byNeed, type Cloud, type Instance } from "../data/cloud.ts";
 import { useEverywhere } from "../data/everywhere.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
 import { lastFailures, snapshotsOf, type Snapshot } from "../data/snapshots.ts";
+import type { Host } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Later } from "../parts/later.tsx";
 import { Mark, Named } from "../parts/mark.tsx";

@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
+import type { InstanceExplanation } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
@@ -11,19 +12,13 @@ import { Log } from "./log.tsx";
 
 const w = words.hood;
 
-interface Explanation {
-  readonly Boots: readonly { readonly Epoch: number; readonly Host: string; readonly Phase: string; readonly Placement: string }[] | null;
-  readonly Interfaces: readonly { readonly ID: string; readonly MAC: string; readonly PrivateIP: string }[] | null;
-  readonly Host: { readonly Name: string } | null;
-  readonly OnHostErr?: string;
-  readonly OnHost?: {
-    readonly dir: string;
-    readonly domain: { readonly Definition: string; readonly Commands: readonly string[] | null };
-    readonly network: readonly { readonly Kind: string; readonly Name: string; readonly Command: string; readonly Present: boolean }[] | null;
-    readonly leases?: readonly string[];
-    readonly next_steps: readonly string[] | null;
-    readonly problems?: readonly string[];
-  };
+/** agent.OnHost, which the server passes on unread. The import rules keep the generator from importing it. */
+interface OnHost {
+  readonly domain: { readonly Definition: string; readonly Commands: readonly string[] | null };
+  readonly network: readonly { readonly Kind: string; readonly Name: string; readonly Command: string; readonly Present: boolean }[] | null;
+  readonly leases?: readonly string[];
+  readonly next_steps: readonly string[] | null;
+  readonly problems?: readonly string[];
 }
 
 /** A text with one name marked wherever it occurs. */
@@ -38,12 +33,12 @@ function Layer({ n, title, what, children }: { n: number; title: string; what: C
 }
 
 export function Hood({ i }: { i: Instance }): VNode {
-  const [e, setExplanation] = useState<Explanation | null>(null);
+  const [e, setExplanation] = useState<InstanceExplanation | null>(null);
   const [, wrong, run] = useWork();
   const follow = useRoute().searchParams.get("follow") ?? "";
-  useEffect(() => run(async () => setExplanation(await json<Explanation>(`operator/instances/${i.id}`))), [i]);
+  useEffect(() => run(async () => setExplanation(await json<InstanceExplanation>(`operator/instances/${i.id}`))), [i]);
   if (e === null) return <ErrorMessage of={wrong} />;
-  const boot = e.Boots?.at(-1), on = e.OnHost, net = on?.network ?? [];
+  const boot = e.Boots?.at(-1), on = e.OnHost as OnHost | undefined, net = on?.network ?? [];
   const tap = net.find((o) => o.Kind === "tap")?.Name;
   const names: readonly (readonly [string, string | undefined])[] = [[w.port, tap], ["MAC", e.Interfaces?.[0]?.MAC], [w.address, i.address], [w.interface, e.Interfaces?.[0]?.ID], [w.instance, i.id]];
   const t = (text: string): VNode => <Thread text={text} name={follow} />;

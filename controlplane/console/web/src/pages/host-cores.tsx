@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import type { Host } from "../data/cloud.ts";
+import type { Host } from "../data/types.gen.ts";
 import { coreWords as w } from "../words/hosts.ts";
 
 /** The NUMA nodes that have dedicated cores, or guests that still hold some. It is empty if no host has such a node. */

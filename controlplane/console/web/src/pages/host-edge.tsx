@@ -1,6 +1,6 @@
 /** The hosts' connections to the networks outside the cloud. */
 import type { VNode } from "preact";
-import type { Host } from "../data/cloud.ts";
+import type { Host } from "../data/types.gen.ts";
 import { Condition } from "../parts/mark.tsx";
 import { edgeWords as w } from "../words/hosts.ts";
 

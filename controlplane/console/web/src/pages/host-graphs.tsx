@@ -1,6 +1,6 @@
 /** What a host uses, from the CloudWatch namespace Mica/Hosts of the operator account. */
 import type { VNode } from "preact";
-import type { Host } from "../data/cloud.ts";
+import type { Host } from "../data/types.gen.ts";
 import { Graph, usePeriod, usePoints } from "../parts/graph.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery } from "../parts/route.ts";

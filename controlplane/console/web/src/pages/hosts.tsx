@@ -1,10 +1,9 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { json } from "../data/api.ts";
-import type { Host } from "../data/cloud.ts";
+import { json, quoted } from "../data/api.ts";
 import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
-import { quoted } from "../data/tools.ts";
+import type { Host, HostDetail } from "../data/types.gen.ts";
 import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
 import { Frame } from "../frame.tsx";
 import { openForm } from "../parts/form.ts";
@@ -57,6 +56,7 @@ function useAsked<T>(path: string, method = "GET"): [T | null, unknown] {
   return [got, wrong];
 }
 
+/** doctor.Check, which the server passes on unread. The import rules keep the generator from importing it. */
 interface Check { readonly name: string; readonly status: "PASS" | "WARN" | "FAIL"; readonly detail: string; readonly fix?: string }
 
 function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
@@ -75,14 +75,11 @@ function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
   );
 }
 
-/** Something whose only current copy is on one host. `saved` is the time of the copy that it would return to. */
-interface OnlyCopy { readonly kind: string; readonly id: string; readonly name?: string; readonly saved?: string }
-
 /** The dialog lists this many items, the lost ones first. */
 const listed = 50;
 
 function HostData({ h, close }: { h: Host; close: () => void }): VNode {
-  const [detail, wrong] = useAsked<{ readonly Only?: readonly OnlyCopy[] }>(`hosts/${h.ID}`);
+  const [detail, wrong] = useAsked<HostDetail>(`hosts/${h.ID}`);
   const all = detail?.Only ?? [], lost = all.filter((i) => i.saved === undefined);
   return (
     <Dialog label={dataWords.title(h.Name)} onClose={close}>

@@ -1,7 +1,7 @@
 /** The page of a user or a role: its policies, and its credentials or trust policy. */
 import type { VNode } from "preact";
+import { quoted } from "../data/api.ts";
 import { attachedPolicies, callIAM, inlineNames, named, trustDocument, type Principal } from "../data/iam.ts";
-import { quoted } from "../data/tools.ts";
 import { addInlinePolicy, attachPolicy, editInlinePolicy } from "../forms/policies.tsx";
 import { deleteRole, editTrust } from "../forms/roles.ts";
 import { deleteUser } from "../forms/users.tsx";

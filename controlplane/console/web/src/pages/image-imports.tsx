@@ -48,7 +48,7 @@ export function Imports(): VNode | null {
   const [{ tasks, wrong }, set] = useState<{ tasks: readonly ImportTask[]; wrong: unknown }>({ tasks: [], wrong: null });
   useEffect(() => {
     let current = true;
-    Promise.all((c.session?.regions ?? []).map(listImports)).then(
+    Promise.all(c.regions.map(listImports)).then(
       (all) => current && set({ tasks: all.flat(), wrong: null }),
       (e: unknown) => current && set({ tasks: [], wrong: e }),
     );

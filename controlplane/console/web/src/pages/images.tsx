@@ -15,7 +15,7 @@ import { Imports } from "./image-imports.tsx";
 function actionsOf(region: string, image: Node): Action[] {
   const id = image.text("imageId"), name = image.text("name") || id, shared = image.text("isPublic") === "true";
   const available = image.text("imageState") === "available", mine = image.text("imageOwnerId") === cloud.session?.account;
-  const inRegion = (cloud.session?.regions.length ?? 0) > 1 ? `&region=${region}` : "";
+  const inRegion = cloud.regions.length > 1 ? `&region=${region}` : "";
   const actions: Action[] = available ? [{ name: w.launch, singleRow: true, run: async () => go(`/launch?image=${id}${inRegion}`) }] : [];
   if (mine && available && cloud.session?.operator === true) {
     actions.push({ name: shared ? w.unshare : w.share, sure: (shared ? w.unshareText : w.shareText)(name), run: () => setShared(region, id, !shared) });

@@ -2,12 +2,13 @@
 import type { VNode } from "preact";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
+import type { OutsideAddress } from "../data/types.gen.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { Part } from "../parts/parts.tsx";
 import { edgeWords as w } from "../words/hosts.ts";
 
 export function OutsideIPv6({ i }: { i: Instance }): VNode | null {
-  const [addresses] = useAnswer(() => json<readonly { Inside: string; Outside: string }[]>(`operator/instances/${i.id}/outside-ipv6`));
+  const [addresses] = useAnswer(() => json<OutsideAddress[]>(`operator/instances/${i.id}/outside-ipv6`));
   if (!addresses?.length) return null;
   return (
     <Part title={w.outside}>

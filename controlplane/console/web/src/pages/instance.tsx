@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
+import type { LastStart as Start } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
@@ -20,11 +21,6 @@ import { Terminal } from "./terminal.tsx";
 import { Volumes } from "./volumes.tsx";
 
 const w = words.instance;
-
-interface Start {
-  readonly at: string;
-  readonly steps: readonly { readonly Name: string; readonly At: string; readonly Detail: string }[];
-}
 
 export function InstancePage({ id, tab }: { id: string; tab: string }): VNode {
   const c = useCloud();

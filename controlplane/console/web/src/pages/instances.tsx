@@ -19,7 +19,7 @@ export function Empty(): VNode {
   const c = useCloud();
   const [needsImage, setNeedsImage] = useState(false);
   useEffect(() => { // the launch form shows why images cannot be listed
-    const lists = (c.session?.regions ?? []).map(async (r) => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet"));
+    const lists = c.regions.map(async (r) => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet"));
     Promise.all(lists).then((all) => setNeedsImage(all.flat().length === 0), () => setNeedsImage(false));
   }, [c.rest]);
   return (

@@ -1,7 +1,7 @@
 /** The launch form's fields for a LAN. They appear only if the account has one. */
 import type { VNode } from "preact";
-import { createLANSubnet, lanOrderOf } from "../data/lans.ts";
-import { subnetOf } from "../data/launch.ts";
+import { createLANSubnet } from "../data/lans.ts";
+import { lanOrderOf, subnetOf } from "../data/launch.ts";
 import { Field, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { lanWords } from "../words/lans.ts";
 import { Tick, type Props } from "./launch-fields.tsx";
@@ -14,7 +14,7 @@ export function LANFields({ draft, offer, set, reload }: Props & { reload: () =>
   if (offer.lans.length === 0) return null;
   const primary = subnetOf(draft, offer), lan = lanOrderOf(draft, offer, primary);
   const create = (): void => run(async () => {
-    if (lan !== null && primary !== undefined) await createLANSubnet(offer.region, lan, primary.vpc, draft.subnet === "" ? undefined : primary.zone);
+    if (lan !== null && primary !== undefined) await createLANSubnet(offer.region, lan, primary.vpc, draft.subnet === "" ? "" : primary.zone);
     await reload();
   });
   return (

@@ -89,7 +89,7 @@ function Summary({ draft, offer, resolved, quiet }: { draft: Draft; offer: Offer
 }
 
 function LaunchForm({ query }: { query: URLSearchParams }): VNode {
-  const regions = useCloud().session?.regions ?? [];
+  const regions = useCloud().regions;
   const [{ offer, notes }, setStart] = useState<Omit<Start, "values">>({ offer: noOffer, notes: [] });
   const [draft, setDraft] = useState(emptyDraft);
   const [launcher] = useState(() => new Launcher());

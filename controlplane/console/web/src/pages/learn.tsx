@@ -2,8 +2,9 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { cloud, useCloud, type Cloud } from "../data/cloud.ts";
-import { useCluster, type Cluster } from "../data/cluster.ts";
+import { useCluster } from "../data/cluster.ts";
 import { before, lessons, type Block } from "../data/lab.ts";
+import type { Cluster } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";

@@ -2,30 +2,21 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
+import type { LogRecord } from "../data/types.gen.ts";
 import { When } from "../parts/cells.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
 
 const w = words.log;
 
-interface Entry {
-  readonly Index: number;
-  readonly Term: number;
-  readonly Time: string;
-  readonly Epoch: boolean;
-  readonly Refused: boolean;
-  readonly Action: string;
-  readonly Rows: readonly { readonly Table: string; readonly ID: string; readonly Deleted: boolean }[] | null;
-}
-
 /** To find a row's entries the server reads its whole log, so that is requested once; the log's end is polled every second. */
 export function Log({ row = "" }: { row?: string }): VNode {
-  const [entries, set] = useState<readonly Entry[]>([]);
+  const [entries, set] = useState<readonly LogRecord[]>([]);
   const [wrong, setWrong] = useState<unknown>(null);
   useEffect(() => {
     let timer = 0, left = false;
     const ask = async (): Promise<void> => {
-      if (!document.hidden || row !== "") await json<Entry[]>(`operator/log/recent?row=${row}`).then((got) => (set(got.reverse()), setWrong(null)), setWrong);
+      if (!document.hidden || row !== "") await json<LogRecord[]>(`operator/log/recent?row=${row}`).then((got) => (set(got.reverse()), setWrong(null)), setWrong);
       if (!left && row === "") timer = setTimeout(() => void ask(), 1000);
     };
     void ask();

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import { useCloud, type Cloud } from "../data/cloud.ts";
+import type { ReachEnd, Reaches } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
@@ -10,10 +11,7 @@ import { words } from "../words.ts";
 
 const w = words.matrix, reach = words.reach;
 
-interface End { readonly subnet?: string; readonly groups?: readonly string[]; readonly instances?: readonly string[]; readonly count: number }
-interface Reaches { readonly ends: readonly End[]; readonly left: number; readonly ways: readonly (readonly string[])[] }
-
-function called(c: Cloud, e: End): string {
+function called(c: Cloud, e: ReachEnd): string {
   if (e.count === 0) return w.internet;
   const id = e.instances?.[0] ?? "";
   return w.more(c.instances.get(id)?.name || id, e.count);
@@ -22,7 +20,7 @@ function called(c: Cloud, e: End): string {
 export function Matrix(): VNode {
   const c = useCloud();
   const query = useRoute().searchParams;
-  const regions = c.session?.regions ?? [];
+  const regions = c.regions;
   const region = query.get("region") ?? regions[0] ?? "", protocol = query.get("protocol") ?? "tcp", port = query.get("port") ?? "22";
   const [found, setFound] = useState<Reaches | null>(null);
   const [, wrong, run] = useWork();
@@ -30,7 +28,7 @@ export function Matrix(): VNode {
     if (protocol === "icmp" || /^[1-9][0-9]{0,4}$/.test(port)) setFound(await json<Reaches>(`reach/${region}?protocol=${protocol}&port=${port}`));
   }), [region, protocol, port, c.rest, c.instances.size]);
   const ends = found?.ends ?? [];
-  const cell = (from: End, to: End, code: string): VNode => {
+  const cell = (from: ReachEnd, to: ReachEnd, code: string): VNode => {
     if (code === "-") return <td class="none" />;
     const said = `${called(c, from)} → ${called(c, to)}: ${code === "" ? w.yes : `${w.no}. ${reach.codes[code as keyof typeof reach.codes] ?? code}`}`;
     const ask = `/network?${new URLSearchParams({ from: from.instances?.[0] ?? "", to: (to === from ? to.instances?.[1] : to.instances?.[0]) ?? "", protocol, port })}`;
@@ -50,7 +48,7 @@ export function Matrix(): VNode {
           <table>
             <thead><tr><td />{ends.map((e) => <th scope="col"><span class="cut" title={called(c, e)}>{called(c, e)}</span></th>)}</tr></thead>
             <tbody>{ends.map((from, n) => (
-              <tr><th scope="row"><span class="cut" title={called(c, from)}>{called(c, from)}</span>{from.groups !== undefined && <span class="faint cut">{from.groups.join(", ")}</span>}</th>{ends.map((to, m) => cell(from, to, found.ways[n]?.[m] ?? "-"))}</tr>
+              <tr><th scope="row"><span class="cut" title={called(c, from)}>{called(c, from)}</span>{from.groups !== undefined && <span class="faint cut">{from.groups.join(", ")}</span>}</th>{ends.map((to, m) => cell(from, to, found.ways?.[n]?.[m] ?? "-"))}</tr>
             ))}</tbody>
           </table>
         </div>

@@ -2,29 +2,21 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
+import type { AccessExplanation } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.may;
 
-interface Explanation {
-  readonly who: string;
-  readonly action: string;
-  readonly resource: string;
-  readonly decision: string;
-  readonly because: string;
-  readonly statements: readonly { readonly policy: string; readonly statement: number; readonly line: number; readonly effect: string }[] | null;
-}
-
 export function May(): VNode {
   const form = useRef<HTMLFormElement>(null);
-  const [e, set] = useState<Explanation | null>(null);
+  const [e, set] = useState<AccessExplanation | null>(null);
   const [busy, wrong, run] = useWork();
   const ask = (event: SubmitEvent): void => {
     event.preventDefault();
     set(null);
-    run(async () => set(await json<Explanation>(`operator/access/explain?${new URLSearchParams([...new FormData(form.current ?? undefined)].map(([k, v]) => [k, String(v).trim()]))}`)));
+    run(async () => set(await json<AccessExplanation>(`operator/access/explain?${new URLSearchParams([...new FormData(form.current ?? undefined)].map(([k, v]) => [k, String(v).trim()]))}`)));
   };
   return (
     <Part title={w.title}>

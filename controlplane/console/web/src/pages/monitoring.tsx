@@ -2,9 +2,8 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { alarmsIn } from "../data/alarms.ts";
-import { cloudwatch, pages, type Node } from "../data/api.ts";
+import { cloudwatch, pages, quoted, type Node } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
-import { quoted } from "../data/tools.ts";
 import { createAlarm, editAlarm } from "../forms/alarms.tsx";
 import { createDashboard } from "../forms/dashboards.ts";
 import { Frame } from "../frame.tsx";
@@ -88,7 +87,7 @@ function Metrics({ widget, region, period }: { widget: Written; region: string; 
 }
 
 function Dashboard({ name }: { name: string }): VNode {
-  const c = useCloud(), region = c.session?.regions[0] ?? "";
+  const c = useCloud(), region = c.firstRegion;
   const [widgets, set] = useState<readonly Written[]>([]);
   const [, wrong, run] = useWork();
   const [period, choice] = usePeriod();

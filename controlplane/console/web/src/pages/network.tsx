@@ -1,10 +1,10 @@
 /** The network: a map of it, who reaches whom, the rules, and the subnets as a list. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { quoted } from "../data/api.ts";
 import { byNeed, useCloud, type Instance } from "../data/cloud.ts";
 import { networksOf, type Subnet, type Vpc, type Way } from "../data/network.ts";
 import type { Way as PacketWay } from "../data/packet.ts";
-import { quoted } from "../data/tools.ts";
 import { Frame } from "../frame.tsx";
 import { Mark, Named } from "../parts/mark.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -80,7 +80,7 @@ function Map_(): VNode {
   const [vpcs, setVpcs] = useState<readonly Vpc[] | null>(null);
   const [way, setWay] = useState<PacketWay | null>(null);
   const [, wrong, run] = useWork();
-  const regions = c.session?.regions ?? [];
+  const regions = c.regions;
   useEffect(() => run(async () => setVpcs((await Promise.all(regions.map(networksOf))).flat())), [regions.join(" "), c.rest]);
   const inside = useMemo(() => {
     const by = new Map<string, Instance[]>();

@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { ec2Version, form, type Params } from "../data/api.ts";
 import { money } from "../data/money.ts";
+import type { Finding, LaunchPlan } from "../data/types.gen.ts";
 import { useTypedAnswer } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -9,20 +10,16 @@ import { count, words } from "../words.ts";
 import { launchWords as w } from "../words/launch.ts";
 
 export function Findings({ data }: { data: string }): VNode {
-  const [found] = useTypedAnswer<readonly { line: number; text: string }[]>("user-data", data);
+  const [found] = useTypedAnswer<Finding[]>("user-data", data);
   return <div role="status" class="stack">{found?.map((f) => <p class="error"><Mark is="warn" /><span>{w.line(f.line)}: {f.text}</span></p>)}</div>;
 }
 
-interface Price { readonly currency: string; readonly hourly: number; readonly monthly: number; readonly stopped: number }
-
-const PriceFacts = ({ of: p }: { of: Price }): VNode => (
+const PriceFacts = ({ of: p }: { of: LaunchPlan["price"] }): VNode => (
   <>
     <dt>{w.price}</dt><dd><b>{w.perHour(money(p.hourly, p.currency))}</b><br />{w.perMonth(money(p.monthly, p.currency))}</dd>
     <dt>{w.whenStopped}</dt><dd>{w.perMonth(money(p.stopped, p.currency))}</dd>
   </>
 );
-
-interface Made { readonly price?: Price; readonly instances: number; readonly volumes: number; readonly gib: number; readonly zone: string; readonly hosts?: Readonly<Record<string, number>>; readonly why?: string }
 
 interface PlanProps {
   readonly region: string;
@@ -36,7 +33,7 @@ interface PlanProps {
 
 /** What would be made and where, or why nothing would. */
 export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode {
-  const [made, wrong] = useTypedAnswer<Made>(`plan/${region}`, form("RunInstances", ec2Version, params));
+  const [made, wrong] = useTypedAnswer<LaunchPlan>(`plan/${region}`, form("RunInstances", ec2Version, params));
   return (
     <>
       <dl class="facts">
@@ -45,7 +42,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         <dt>{w.takes}</dt><dd>{takes}</dd>
         {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
         {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
-        {made?.price !== undefined && <PriceFacts of={made.price} />}
+        {made !== null && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}
       {!quiet && <ErrorMessage of={wrong} />}

@@ -2,15 +2,13 @@
 import type { VNode } from "preact";
 import { done, json } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
-import { currencyForm, offeringForm, priceForm, setPrice, type Price } from "../forms/prices.ts";
+import type { Commitment, Offering, Prices as PriceList } from "../data/types.gen.ts";
+import { currencyForm, offeringForm, priceForm, setPrice } from "../forms/prices.ts";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { priceWords } from "../words/prices.ts";
 import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p } = priceWords;
-
-interface Offering { readonly id: string; readonly description: string }
-interface Purchase { readonly id: string; readonly account_name: string; readonly offering: Offering; readonly count: number; readonly state: string; readonly end: string }
 
 const post = (path: string, command: string) => async (): Promise<void> => {
   await json(`operator/${path}`, "POST");
@@ -18,8 +16,8 @@ const post = (path: string, command: string) => async (): Promise<void> => {
 };
 
 async function priceRows(): Promise<Row[]> {
-  const { currency, prices } = await json<{ currency: string; prices: Price[] }>("operator/prices");
-  return prices.map((x) => ({
+  const { currency, prices } = await json<PriceList>("operator/prices");
+  return (prices ?? []).map((x) => ({
     id: x.name, cells: [<span class="reason">{x.name}</span>, `${x.price} ${currency}`, x.unit],
     actions: [formAction(w.edit, () => priceForm(x)), ...(x.default ? [] : [{ name: w.reset, run: () => setPrice(x.name, null) }])],
   }));
@@ -29,7 +27,7 @@ const offeringRows = async (): Promise<Row[]> => (await json<Offering[]>("operat
   id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
 }));
 
-const purchaseRows = async (): Promise<Row[]> => (await json<Purchase[]>("operator/commitments")).map((x) => ({
+const purchaseRows = async (): Promise<Row[]> => (await json<Commitment[]>("operator/commitments")).map((x) => ({
   id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
   actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
 }));

@@ -1,13 +1,12 @@
 /** Who reaches an instance: its groups' rules as sentences, to open and close ports, and a packet to try. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { ec2, type Node } from "../data/api.ts";
+import { ec2, quoted, type Node } from "../data/api.ts";
 import { parsePorts, toCIDR } from "../data/cidr.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { groupToOpen, sharedWarning } from "../data/groups.ts";
 import { isImported } from "../data/keypairs.ts";
 import { ipv6Only } from "../data/rules.ts";
-import { quoted } from "../data/tools.ts";
 import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";

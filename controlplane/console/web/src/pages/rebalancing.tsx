@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { done, json } from "../data/api.ts";
 import { fleetLink } from "../data/fleet.ts";
+import type { RebalanceMove, RebalancePlan, Rebalancing as State } from "../data/types.gen.ts";
 import { Link, When } from "../parts/cells.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
@@ -10,36 +11,6 @@ import { Command, Dialog, Part, ErrorMessage, useWork } from "../parts/parts.tsx
 import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { rebalanceWords as w } from "../words/migration.ts";
-
-interface Route { readonly Instance: string; readonly FromName: string; readonly ToName: string; readonly Why: string }
-
-interface Move extends Route {
-  readonly ID: string;
-  readonly InstanceName: string;
-  readonly Started: string;
-  readonly State: "moving" | "moved" | "failed";
-  readonly Failure: string;
-}
-
-interface State {
-  readonly Enabled: boolean;
-  readonly CPUPercent: number;
-  readonly MemoryPercent: number;
-  readonly PeriodSeconds: number;
-  readonly MaxMoves: number;
-  readonly Moves: readonly Move[];
-}
-
-interface Verdict {
-  readonly ID: string;
-  readonly Name: string;
-  readonly Measured: boolean;
-  readonly CPU: number;
-  readonly Memory: number;
-  readonly Overloaded: boolean;
-  readonly Text: string;
-  readonly Guests?: readonly string[];
-}
 
 const shownMoves = 20;
 
@@ -61,16 +32,16 @@ const settingsForm = (now: State, changed: () => void): Form => ({
 });
 
 function DryRun({ close }: { close: () => void }): VNode {
-  const [plan, failure] = useResource(() => json<{ Moves: readonly Route[]; Hosts: readonly Verdict[] }>("operator/rebalancing/plan"));
+  const [plan, failure] = useResource(() => json<RebalancePlan>("operator/rebalancing/plan"));
   return (
     <Dialog label={w.dryRun} onClose={close}>
       <div class="again findings">
         <h2>{w.dryRun}</h2><ErrorMessage of={failure} />
-        {failure === null && <p role="status">{plan === undefined ? w.reading : plan?.Moves.length === 0 ? w.nothing : ""}</p>}
-        {plan?.Moves.map((m) => (
+        {failure === null && <p role="status">{plan === undefined ? w.reading : !plan?.Moves?.length ? w.nothing : ""}</p>}
+        {plan?.Moves?.map((m) => (
           <div key={m.Instance} class="event"><Mark is="moving" /><div><p><b>{w.wouldMove(m.Instance, m.FromName, m.ToName)}</b></p><p class="why">{m.Why}</p></div></div>
         ))}
-        {plan?.Hosts.map((h) => (
+        {plan?.Hosts?.map((h) => (
           <div key={h.ID} class="event">
             <Mark is={h.Overloaded ? "warn" : h.Measured ? "running" : "stopped"} />
             <div><p><b>{h.Name}</b>: {h.Measured && `${w.load(h.CPU, h.Memory)}; `}{h.Text}</p>{h.Guests?.map((g) => <p key={g} class="why">{g}</p>)}</div>
@@ -83,7 +54,7 @@ function DryRun({ close }: { close: () => void }): VNode {
   );
 }
 
-const Moves = ({ all }: { all: readonly Move[] }): VNode => (
+const Moves = ({ all }: { all: readonly RebalanceMove[] }): VNode => (
   <>
     <table class="table moves">
       <thead><tr><th class="p2">{w.columns.started}</th><th>{w.columns.instance}</th><th>{w.columns.move}</th></tr></thead>
@@ -92,7 +63,7 @@ const Moves = ({ all }: { all: readonly Move[] }): VNode => (
           <td class="p2"><When at={new Date(m.Started)} /></td>
           <td><Link to={fleetLink({ find: m.Instance })} name={m.InstanceName || m.Instance} /></td>
           <td class="tall">
-            <Condition is={m.State === "moved" ? "running" : m.State}>{m.State}</Condition> {w.route(m.FromName, m.ToName)}
+            <Condition is={m.State === "moved" ? "running" : m.State === "failed" ? "failed" : "moving"}>{m.State}</Condition> {w.route(m.FromName, m.ToName)}
             <p class="why">{m.Why}</p>
             {m.Failure !== "" && <p class="why">{m.Failure}</p>}
           </td>
@@ -128,8 +99,8 @@ function Section({ changed }: { changed: () => void }): VNode | null {
       </span>
     }>
       <ErrorMessage of={wrong ?? failure} />
-      <p class="quiet">{w.state(state.Enabled, state.CPUPercent, state.MemoryPercent, state.PeriodSeconds)} {state.Enabled && state.Moves.length === 0 && w.noMoves}</p>
-      {state.Moves.length > 0 && <Moves all={state.Moves} />}
+      <p class="quiet">{w.state(state.Enabled, state.CPUPercent, state.MemoryPercent, state.PeriodSeconds)} {state.Enabled && !state.Moves?.length && w.noMoves}</p>
+      {state.Moves !== null && state.Moves.length > 0 && <Moves all={state.Moves} />}
       {planning && <DryRun close={() => plan(false)} />}
     </Part>
   );

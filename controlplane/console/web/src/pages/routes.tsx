@@ -46,7 +46,7 @@ async function routeRows({ region, id }: Resource): Promise<Row[]> {
 
 export function RouteTable({ id }: { id: string }): VNode {
   const [table, failure] = useResource(async () =>
-    (await Promise.all((cloud.session?.regions ?? []).map((region) => describe(region, "table", { "route-table-id": id })))).flat()[0]);
+    (await Promise.all(cloud.regions.map((region) => describe(region, "table", { "route-table-id": id })))).flat()[0]);
   if (table === null) return <p>{words.rules.missing(id)}</p>;
   if (table === undefined) return <ErrorMessage of={failure} />;
   return (

@@ -70,7 +70,7 @@ async function find(regions: readonly string[], ask: (region: string) => Promise
 /** What both editors have: what there is, what goes on, and a look again after each change. */
 function useEditor(look: (regions: readonly string[]) => Promise<void>): { readonly busy: boolean; readonly wrong: unknown; readonly act: (f: () => Promise<unknown>, warning?: string) => void; readonly remove: (l: Line, warning?: string) => void } {
   const c = useCloud();
-  const regions = c.session?.regions ?? [];
+  const regions = c.regions;
   const [changes, count] = useState(0);
   const [, unread, read] = useWork();
   const [busy, wrong, run] = useWork();

@@ -1,8 +1,7 @@
 /** The page of an Auto Scaling group: its sizes, its instances, and what it did. */
 import type { VNode } from "preact";
-import { autoscaling, type Node } from "../data/api.ts";
+import { autoscaling, quoted, type Node } from "../data/api.ts";
 import { cpuPolicyOf, listScalingGroups, targetCPU } from "../data/scaling.ts";
-import { quoted } from "../data/tools.ts";
 import { deleteScalingGroupForm, editScalingGroupForm } from "../forms/scaling.ts";
 import { Frame } from "../frame.tsx";
 import { Id, When, instance } from "../parts/cells.tsx";

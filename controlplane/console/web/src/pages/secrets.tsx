@@ -1,8 +1,8 @@
 /** The list of secrets, and a secret's page. A value is only fetched when the user asks for it. */
 import type { VNode } from "preact";
+import { quoted } from "../data/api.ts";
 import { failedWith } from "../data/resources.ts";
 import { ask, change, listSecrets, regionOf, secrets, type Secret, type Version } from "../data/secrets.ts";
-import { quoted } from "../data/tools.ts";
 import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue } from "../forms/secrets.tsx";
 import { setTagForm } from "../forms/tags.ts";
 import { Frame } from "../frame.tsx";

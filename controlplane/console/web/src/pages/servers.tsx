@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import type { Cluster, Server } from "../data/cluster.ts";
+import type { Cluster, Server } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";

@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Failure, json } from "../data/api.ts";
-import type { Session } from "../data/cloud.ts";
 import { leaveFor } from "../data/issuer.ts";
+import type { Session } from "../data/types.gen.ts";
 import { Sheets } from "../parts/mark.tsx";
 import { Command, Field, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";

@@ -2,7 +2,8 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useCloud, type Instance } from "../data/cloud.ts";
-import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf, type InstanceSnapshot, type Job } from "../data/instance-snapshots.ts";
+import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from "../data/instance-snapshots.ts";
+import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
 import { cloneForm, imageForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
 import { confirm, openForm } from "../parts/form.ts";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -28,7 +29,7 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
   return (
     <li>
       <div>
-        <p class="reason"><b>{s.name}</b> <span class="quiet" title={moment(created)}>{w.summary(since(created), s.volumes.length, sizeOf(s))}</span></p>
+        <p class="reason"><b>{s.name}</b> <span class="quiet" title={moment(created)}>{w.summary(since(created), s.volumes?.length ?? 0, sizeOf(s))}</span></p>
         {s.state === "pending" && <p class="why">{w.pending(s.percent)}</p>}
         {s.state === "failed" && <ErrorMessage of={words.volumes.shotFailed(s.reason ?? "")} />}
       </div>
@@ -69,7 +70,7 @@ export function Snapshots({ i }: { i: Instance }): VNode {
 }
 
 function JobNotice({ job, dismiss }: { job: Job; dismiss: () => void }): VNode {
-  const says = w.jobs[job.kind];
+  const says = job.kind === "clone" ? w.jobs.clone : w.jobs.rollback;
   if (!job.done) return <p class="notice" role="status">{says.running(job.name)} {job.step !== "" && `${job.step}. `}{w.continues}</p>;
   const failed = job.error !== "";
   return (

@@ -2,7 +2,8 @@
 import type { VNode } from "preact";
 import { ec2, type Node } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import { deleteSnapshot, instanceSnapshots, sizeOf, type InstanceSnapshot } from "../data/instance-snapshots.ts";
+import { deleteSnapshot, instanceSnapshots, sizeOf } from "../data/instance-snapshots.ts";
+import type { InstanceSnapshot } from "../data/types.gen.ts";
 import { isRootDevice, labelOf, listVolumes, type Volume } from "../data/volumes.ts";
 import { cloneForm, rollbackForm } from "../forms/snapshots.tsx";
 import { attachVolumeForm, canDetach, createVolumeForm, detachVolumeForm, resizeVolumeForm, restoreVolumeForm, rollBackRootForm } from "../forms/volumes.tsx";
@@ -73,7 +74,7 @@ async function snapshotRows(region: string): Promise<Row[]> {
     instanceSnapshots(region).catch(() => []), // the list of instance snapshots shows this failure
     listVolumes(region).catch(() => []), // and the list of volumes shows this one
   ]);
-  const devices = new Map(whole.flatMap((s) => s.volumes.map((v) => [v.snapshot_id, v.device])));
+  const devices = new Map(whole.flatMap((s) => (s.volumes ?? []).map((v) => [v.snapshot_id, v.device])));
   const roots = new Map(volumes.filter((v) => isRootDevice(v.device) && cloud.instances.get(v.instance)?.state === "running").map((v) => [v.id, v]));
   return all.list("snapshotSet").map((s) => snapshotRow(region, s, devices.get(s.text("snapshotId")), roots.get(s.text("volumeId"))));
 }

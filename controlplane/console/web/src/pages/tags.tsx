@@ -29,7 +29,7 @@ function search(e: SubmitEvent): void {
 }
 
 export function Tags(): VNode {
-  const regions = useCloud().session?.regions ?? [], query = useRoute().searchParams;
+  const regions = useCloud().regions, query = useRoute().searchParams;
   const [key = "", value = "", type = ""] = filters.map((name) => query.get(name) ?? "");
   const find = (): Promise<Tagged[]> => findTagged(regions, key, value, type);
   // A change of all results must leave out the rows that the list's own filter hides.

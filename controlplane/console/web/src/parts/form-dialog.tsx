@@ -12,7 +12,7 @@ type Entered = Readonly<Record<string, Value | undefined>>;
 
 /** Returns the fields that are shown, and their values. A field's `when` sees only the shown fields above it. */
 function shownFields(form: Form, entered: Entered): [FormField[], Values] {
-  const regions = cloud.session?.regions ?? [];
+  const regions = cloud.regions;
   const region = typeof entered["region"] === "string" ? entered["region"] : (regions[0] ?? "");
   const shown: FormField[] = [], kept: Record<string, Value | undefined> = { region };
   const values = new Values(region, kept);

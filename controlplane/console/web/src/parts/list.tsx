@@ -74,7 +74,7 @@ export function List({ title, none, columns: own, load: loadOwn, more, create = 
   const [busy, wrong, run] = useWork(); // a look at what is new does not take away what went wrong
   const [chosen, toggle, choose] = useChoice();
   const name = filterOf(title), query = useRoute().searchParams, find = query.get(name) ?? "", sort = query.get(`${name}-sort`) ?? "";
-  const regions = (c.session?.regions ?? []).slice(0, global ? 1 : undefined);
+  const regions = c.regions.slice(0, global ? 1 : undefined);
   const [columns, load] = regions.length > 1 ? withRegion(own, loadOwn) : [own, loadOwn];
   const [wanted, menu] = useColumns(name, columns.map(([t]) => t));
   useEffect(() => look(async () => setThings((await Promise.all(regions.map(load))).flat())), [regions.join(" "), c.rest, c.loaded, changes]);

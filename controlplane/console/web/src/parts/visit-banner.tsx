@@ -1,6 +1,7 @@
 /** Reminds the teacher on every page that the console acts in a student's account. */
 import type { VNode } from "preact";
-import { endVisit, type Visit } from "../data/visit.ts";
+import type { Visit } from "../data/types.gen.ts";
+import { endVisit } from "../data/visit.ts";
 
 export const VisitBanner = ({ of }: { of: Visit }): VNode => (
   <div class="notice warn row wrap" role="note">

@@ -66,7 +66,7 @@ export const classWords = {
   note: (line: number, text: string) => `Line ${line}: ${text}`,
   summary: (added: number, changed: number, same: number, missing: number) =>
     `${count(added)} new, ${count(changed)} changed, ${count(same)} unchanged, ${count(missing)} not in the file.`,
-  actions: { add: "Add", update: "Update", restore: "Resume", keep: "Not in the file", suspend: "Suspend" },
+  actions: { add: "Add", update: "Update", restore: "Resume", keep: "Not in the file", suspend: "Suspend" } as Readonly<Record<string, string>>,
   was: "was",
 
   links: "New links",

@@ -45,7 +45,7 @@ export const budgetWords = {
   forecast: "Forecast",
   state: "State",
   alerts: "Alerts",
-  states: { ok: "Within budget", exceeded: "Used up", blocked: "Used up, instances stopped", inactive: "Not active" },
+  states: { ok: "Within budget", exceeded: "Used up", blocked: "Used up, instances stopped", inactive: "Not active" } as Readonly<Record<string, string>>,
   timeUnits: { MONTHLY: "Monthly", DAILY: "Daily", QUARTERLY: "Quarterly", ANNUALLY: "Yearly", CUSTOM: "Whole term" },
   create: "Create budget",
   createText: "This budget only sends alerts. It does not stop instances.",

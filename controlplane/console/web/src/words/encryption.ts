@@ -7,7 +7,7 @@ export const encryptionWords = {
     "on": "On. Guests' traffic between the hosts is encrypted with WireGuard.",
     "replacing keys": "On. The hosts are replacing their keys.",
     "turning off": "Turning off.",
-  },
+  } as Readonly<Record<string, string>>,
   rotation: (days: number): string => (days === 0 ? "Keys are replaced only when you ask." : `Keys are replaced every ${days === 1 ? "day" : `${days} days`}.`),
   turnOn: "Turn on encryption",
   turnOnText: "Guests keep their connections. The hosts must reach each other on UDP ports 7447 and 7448.",

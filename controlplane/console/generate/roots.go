@@ -1,0 +1,100 @@
+package main
+
+import (
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/backup"
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/compute/cpumodel"
+	"github.com/micacloud/mica/controlplane/compute/rebalance"
+	"github.com/micacloud/mica/controlplane/console"
+	"github.com/micacloud/mica/controlplane/services/course"
+	"github.com/micacloud/mica/controlplane/services/iam"
+	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/tenancy/accounts"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
+	"github.com/micacloud/mica/internal/client/recipe"
+)
+
+// roots lists the types that the pages send or receive as JSON, each under its name in TypeScript.
+type roots struct {
+	// The operator's API: hosts and servers.
+	Host                adminapi.HostView
+	HostDetail          adminapi.HostDetail
+	Started             adminapi.Started
+	Device              adminapi.DeviceView
+	CPUModelGroup       cpumodel.Group
+	Encryption          adminapi.Encryption
+	HostEncryption      adminapi.HostEncryption
+	Rebalancing         adminapi.Rebalancing
+	RebalanceMove       adminapi.RebalanceMove
+	RebalancePlan       rebalance.Plan
+	OperatedLAN         adminapi.LANView
+	Cluster             cluster.Overview
+	Server              cluster.Seen
+	JoinToken           cluster.NewToken
+	LogRecord           consensus.LogRecord
+	Fleet               adminapi.Fleet
+	FleetInstance       adminapi.FleetInstance
+	InstanceExplanation adminapi.Explanation
+	OutsideAddress      adminapi.OutsideAddress
+
+	// Accounts and classes.
+	NewAccount        adminapi.NewAccount
+	AccountUsage      adminapi.AccountUsage
+	AccountContents   accounts.Contents
+	Quota             adminapi.QuotaView
+	RunLimits         adminapi.RunLimits
+	AccessExplanation iam.Explanation
+	Class             adminapi.ClassView
+	ClassDetails      adminapi.ClassDetails
+	ClassStopped      adminapi.ClassStopped
+	Person            adminapi.Student
+	Student           adminapi.StudentView
+	RosterImport      adminapi.RosterImport
+	RosterResult      adminapi.RosterResult
+	SignInLinks       adminapi.SignInLinks
+	CourseProgress    adminapi.CourseProgress
+	ExerciseProgress  course.ExerciseProgress
+
+	// Costs.
+	UsageReport   adminapi.UsageReport
+	AccountBudget adminapi.BudgetView
+	BudgetChange  adminapi.BudgetChange
+	Advice        adminapi.Advice
+	AdviceItem    adminapi.AdviceItem
+	Prices        adminapi.Prices
+	Price         adminapi.PriceView
+	Offering      adminapi.OfferingView
+	Commitment    adminapi.CommitmentView
+
+	// Backups.
+	BackupStatus   backup.Status
+	Backup         backup.View
+	BackupItem     backup.Item
+	BackupVerified backup.Verified
+	BackupRestored backup.Restored
+
+	// The console's own routes.
+	Session          console.Welcome
+	Visit            console.Visit
+	ListedSession    console.ListedSession
+	News             console.News
+	LastStart        console.LastStart
+	LaunchPlan       console.LaunchPlan
+	Launched         console.Launched
+	Finding          console.Finding
+	Reaches          console.Reaches
+	ReachEnd         console.ReachEnd
+	Job              console.InstanceJob
+	InstanceSnapshot instancesnapshot.Snapshot
+
+	// Recipes has the options of each recipe under the name in its route.
+	Recipes struct {
+		Launch          console.PageLaunch            `json:"launch"`
+		VPC             recipe.VPCOptions             `json:"vpc"`
+		Subnet          recipe.SubnetOptions          `json:"subnet"`
+		InternetGateway recipe.InternetGatewayOptions `json:"internet-gateway"`
+		NATGateway      recipe.NATGatewayOptions      `json:"nat-gateway"`
+		VPN             recipe.VPNOptions             `json:"vpn"`
+	}
+}
