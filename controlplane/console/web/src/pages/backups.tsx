@@ -66,7 +66,7 @@ function Line({ b, busy, run }: { b: Backup; busy: boolean; run: Run }): VNode {
       <td class="num p3">{count(b.buckets ?? 0)}</td>
       <td class="num p2">{mebibytes(b.stored)}</td>
       <td class="p2"><When at={b.verified === undefined ? null : new Date(b.verified)} /></td>
-      <td class="num actions">{holdsData && <>
+      <td class="num deeds">{holdsData && <>
         <button class="btn plain small" disabled={busy} onClick={() => run(w.verifying(b.id), () => verify(b.id))}>{w.verify}</button>
         <a class="btn plain small link" href={`/backups/${b.id}`}>{w.restore}…</a>
       </>}</td>

@@ -101,7 +101,7 @@ export function List({ title, none, columns: own, load: loadOwn, more, create = 
     <tr key={t.id} aria-rowindex={n}>
       {selects && <td class="p2"><input type="checkbox" class="check" aria-label={words.sheet.select(t.texts[0] ?? t.id)} checked={chosen.has(t.id)} onChange={() => toggle(t.id)} /></td>}
       {only(t.cells.map((cell, k) => <td class={columns[k]?.[1] ?? ""}>{cell}</td>))}
-      <td class="num actions">{t.actions.map((d) => button(d, "btn plain small"))}</td>
+      <td class="num deeds">{t.actions.map((d) => button(d, "btn plain small"))}</td>
     </tr>
   );
   const creators = create.map((f) => <button key={f.action} class="btn small" onClick={() => openForm(f)}>{f.action}…</button>);
