@@ -34,10 +34,17 @@ export class Node {
 
 /** What the API refused, or a call that did not reach it. */
 export class Failure extends Error {
-  constructor(message: string, readonly code: string, readonly status: number, readonly request: string) {
+  /** `showsCode` is false for the operator's API, whose messages already name the codes that matter to a reader. */
+  constructor(message: string, readonly code: string, readonly status: number, readonly request: string, readonly showsCode = true) {
     super(message);
   }
 }
+
+export const hasCode = (e: unknown, ...codes: readonly string[]): boolean => e instanceof Failure && codes.includes(e.code);
+
+/** Returns undefined if a request fails with one of the codes. Other failures are thrown. */
+export const ignoring = <T>(request: Promise<T>, ...codes: readonly string[]): Promise<T | undefined> =>
+  request.catch((e: unknown) => (hasCode(e, ...codes) ? undefined : Promise.reject(e)));
 
 export const messageOf = (e: unknown): string => (e instanceof Error ? e.message : String(e));
 
@@ -64,6 +71,7 @@ export const onSessionEnd = (f: () => void): void => {
 /** A call that only reads can be repeated. */
 const asks = (init: RequestInit): boolean => (init.method ?? "GET") === "GET" || /^Action=(Describe|List|Get|ExportClientVpn)/.test(String(init.body));
 
+/** Sends a request to the console's server. It throws a Failure unless the request succeeds. */
 export async function send(path: string, init: RequestInit, tries = 4): Promise<Response> {
   let answer: Response;
   try {
@@ -74,10 +82,11 @@ export async function send(path: string, init: RequestInit, tries = 4): Promise<
     return send(path, init, tries - 1);
   }
   if (answer.status === 401 && path !== "session") whenEnded();
+  if (!answer.ok) throw await failure(answer);
   return answer;
 }
 
-/** Reads EC2's error, and the other services'. */
+/** Reads an error of an AWS service, or of the operator's API. */
 export async function failure(answer: Response): Promise<Failure> {
   const text = await answer.text();
   const root = text.trimStart().startsWith("<") ? parse(text) : null;
@@ -86,8 +95,9 @@ export async function failure(answer: Response): Promise<Failure> {
     const told = JSON.parse(text) as { code?: string; message?: string; __type?: string; Message?: string };
     return new Failure(told.message ?? told.Message ?? answer.statusText, told.code ?? told.__type ?? "", answer.status, answer.headers.get("x-amzn-RequestId") ?? "");
   }
-  const message = said("Message") || text || answer.statusText;
-  return new Failure(message.replace(/\. Encoded authorization failure message: .*/s, "."), said("Code"), answer.status, said("RequestID") || said("RequestId"));
+  const message = (said("Message") || text || answer.statusText).replace(/\. Encoded authorization failure message: .*/s, ".");
+  const operatorCode = answer.headers.get("X-Mica-Error-Code");
+  return new Failure(message, operatorCode ?? said("Code"), answer.status, said("RequestID") || said("RequestId"), operatorCode === null);
 }
 
 /** Quotes a text for a shell, if it needs that. */
@@ -120,7 +130,6 @@ export async function asOneAction(f: () => Promise<unknown>, report = true): Pro
 async function query(region: string, service: string, version: string, action: string, params: Params): Promise<Node> {
   const init = { method: "POST", body: form(action, version, params) };
   const answer = await send(`api/${region}/${service}/`, init);
-  if (!answer.ok) throw await failure(answer);
   if (!asks(init)) done({ region, service, body: init.body });
   return new Node(parse(await answer.text()));
 }
@@ -151,27 +160,23 @@ export async function pages(ask: (more: Params) => Promise<Node>, member: string
 /** Calls an action of a service that speaks JSON. */
 export async function target<T>(region: string, service: string, target: string, body: object): Promise<T> {
   const answer = await send(`api/${region}/${service}/`, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": target } });
-  if (!answer.ok) throw await failure(answer);
   return (await answer.json()) as T;
 }
 
 /** Calls an action of a service that speaks REST-XML. The request to the console's server is always a POST, which other sites cannot send. */
 export async function rest(region: string, service: string, method: string, path: string, body: string): Promise<Node> {
   const answer = await send(`api/${region}/${service}/${path}`, { method: "POST", body, headers: { "Content-Type": "text/xml", "X-Mica-Method": method } });
-  if (!answer.ok) throw await failure(answer);
   return new Node(parse(await answer.text()));
 }
 
 export async function json<T>(path: string, method = "GET", body?: unknown): Promise<T> {
   const answer = await send(path, { method, ...(body === undefined ? {} : { body: JSON.stringify(body) }) });
-  if (!answer.ok) throw await failure(answer);
   return (answer.status === 204 ? undefined : await answer.json()) as T;
 }
 
 /** Asks the console's own part of the server about a call or a text. */
 export async function about<T>(path: string, body: URLSearchParams | string): Promise<T> {
   const answer = await send(path, { method: "POST", body });
-  if (!answer.ok) throw await failure(answer);
   return (await answer.json()) as T;
 }
 

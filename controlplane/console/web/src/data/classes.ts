@@ -1,6 +1,6 @@
 /** Classes, through the operator's API. */
 import { classWords as w } from "../words/classes.ts";
-import { failure, json, send } from "./api.ts";
+import { json, send } from "./api.ts";
 import type { Class, ClassDetails, RosterImport, RosterResult, SignInLinks, Student } from "./types.gen.ts";
 
 export type ImportOptions = Omit<RosterImport, "roster">;
@@ -30,6 +30,5 @@ export async function importRoster(name: string, file: File, options: ImportOpti
 export async function classUsage(c: Class): Promise<string> {
   const query = new URLSearchParams({ class: c.name, from: c.created.slice(0, 7), format: "csv" });
   const answer = await send(`operator/usage?${query}&by=account&by=usage-type`, { method: "GET" });
-  if (!answer.ok) throw await failure(answer);
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(await answer.arrayBuffer());
 }

@@ -1,6 +1,6 @@
 /** The servers that keep the state, asked each second while somebody looks. */
 import { useEffect, useState } from "preact/hooks";
-import { Failure, json } from "./api.ts";
+import { hasCode, json } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { Cluster } from "./types.gen.ts";
 
@@ -13,7 +13,7 @@ export function useCluster(): Cluster | "alone" | "lost" | null {
     if (cloud.session?.operator !== true) return;
     let timer = 0, left = false;
     const ask = async (): Promise<void> => {
-      const got = await (document.hidden ? Promise.resolve(null) : json<Cluster>("operator/cluster")).catch((e: unknown) => (e instanceof Failure && e.message.includes("--cluster-listen") ? "alone" as const : "lost" as const));
+      const got = await (document.hidden ? Promise.resolve(null) : json<Cluster>("operator/cluster")).catch((e: unknown) => (hasCode(e, "NotInCluster") ? "alone" as const : "lost" as const));
       if (left) return;
       if (got !== null) set(got);
       if (got !== "alone") timer = setTimeout(() => void ask(), second);

@@ -1,6 +1,6 @@
 /** Reserved Instances and Savings Plans, as the public API shows them. */
 import { priceWords as w } from "../words/prices.ts";
-import { ec2, failure, send, target, type Node } from "./api.ts";
+import { ec2, send, target, type Node } from "./api.ts";
 import { cloud } from "./cloud.ts";
 
 export interface Offering {
@@ -16,7 +16,6 @@ export interface Purchase extends Offering { readonly count: number; readonly st
 
 export async function savingsPlans<T>(region: string, action: string, body: object): Promise<T> {
   const answer = await send(`api/${region}/savingsplans/${action}`, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json" } });
-  if (!answer.ok) throw await failure(answer);
   return (await answer.json()) as T;
 }
 

@@ -1,6 +1,6 @@
 /** Cost reports. They come from Cost Explorer, except that the operator's come from the route that also knows classes. */
 import { csv } from "../parts/sheet.tsx";
-import { failure, json, send, target } from "./api.ts";
+import { json, send, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { UsageReport } from "./types.gen.ts";
 
@@ -101,7 +101,6 @@ export async function exportReport({ query: q, rows, currency }: Report): Promis
     return mark + csv([[q.step, q.by, "quantity", "unit", "cost", "currency"], ...lines]);
   }
   const answer = await send(`${operatorPath(q, [q.step, "account", "class", q.by, "usage-type"])}&format=csv`, {});
-  if (!answer.ok) throw await failure(answer);
   return mark + (await answer.text());
 }
 

@@ -1,8 +1,8 @@
 /** Calls of the Fault Injection Service. */
 import type { Work } from "../parts/form.ts";
 import { experimentWords as w } from "../words/experiments.ts";
-import { done, failure, send } from "./api.ts";
-import { callIAM, hasCode, policyDocument } from "./iam.ts";
+import { done, ignoring, send } from "./api.ts";
+import { callIAM, policyDocument } from "./iam.ts";
 
 export interface State { readonly status: string; readonly reason?: string }
 
@@ -41,7 +41,6 @@ export interface ResolvedTarget { readonly targetName: string; readonly targetIn
 export async function fis<T>(region: string, method: string, path: string, body?: object): Promise<T> {
   const headers = { "Content-Type": "application/json", "X-Mica-Method": method };
   const answer = await send(`api/${region}/fis/${path}`, { method: "POST", headers, body: body === undefined ? "" : JSON.stringify(body) });
-  if (!answer.ok) throw await failure(answer);
   return (await answer.json()) as T;
 }
 
@@ -87,12 +86,9 @@ export const defaultRole = "mica-experiments";
 /** Returns the ARN of a role. It creates the default role if that is missing, and never changes an existing role. */
 export async function roleARN(name: string, work: Work): Promise<string> {
   if (name.startsWith("arn:")) return name;
-  const role = { RoleName: name };
-  try {
-    return (await callIAM("GetRole", role)).text("Role", "Arn");
-  } catch (e) {
-    if (name !== defaultRole || !hasCode(e, "NoSuchEntity")) throw e;
-  }
+  const role = { RoleName: name }, request = callIAM("GetRole", role);
+  const existing = await (name === defaultRole ? ignoring(request, "NoSuchEntity") : request);
+  if (existing !== undefined) return existing.text("Role", "Arn");
   const trust = policyDocument({ Effect: "Allow", Principal: { Service: "fis.amazonaws.com" }, Action: "sts:AssumeRole" });
   const created = await callIAM("CreateRole", { ...role, AssumeRolePolicyDocument: trust });
   work.undo(w.theRole(name), () => callIAM("DeleteRole", role));

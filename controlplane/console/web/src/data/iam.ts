@@ -1,6 +1,6 @@
 /** IAM's users, roles, policies and credentials. */
 import { common, mfa, passwords, policies, roles, users } from "../words/access.ts";
-import { Failure, iam, messageOf, pages, type Node, type Params } from "./api.ts";
+import { hasCode, iam, ignoring, messageOf, pages, type Node, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
 
 /** Calls IAM, which is the same in all regions. */
@@ -9,11 +9,6 @@ export const callIAM = (action: string, params: Params = {}): Promise<Node> => i
 /** Returns the items of all pages of a listing. */
 export const listIAM = (action: string, member: string, params: Params = {}): Promise<Node[]> =>
   pages((more) => callIAM(action, { ...params, MaxItems: 1000, ...more }), member, "Marker");
-
-export const hasCode = (e: unknown, code: string): boolean => e instanceof Failure && e.code === code;
-
-/** Returns null if the entity does not exist. */
-const ifExists = <T>(call: Promise<T>): Promise<T | null> => call.catch((e: unknown) => (hasCode(e, "NoSuchEntity") ? null : Promise.reject(e)));
 
 /** A user or a role. */
 export interface Principal { readonly kind: "User" | "Role"; readonly name: string }
@@ -39,12 +34,12 @@ export const trustDocument = async (role: string): Promise<string> =>
 
 /** Returns null if the user has no password. */
 export const loginProfile = async (user: string): Promise<Node | null> =>
-  (await ifExists(callIAM("GetLoginProfile", { UserName: user })))?.at("LoginProfile") ?? null;
+  (await ignoring(callIAM("GetLoginProfile", { UserName: user }), "NoSuchEntity"))?.at("LoginProfile") ?? null;
 
 /** Describes the account's password policy, or says why it cannot be read. */
 export async function passwordRules(): Promise<string> {
   try {
-    const p = (await ifExists(callIAM("GetAccountPasswordPolicy")))?.at("PasswordPolicy");
+    const p = (await ignoring(callIAM("GetAccountPasswordPolicy"), "NoSuchEntity"))?.at("PasswordPolicy");
     if (p === undefined) return passwords.usual;
     const kinds = Object.entries(passwords.kinds).filter(([member]) => p.text(member) === "true").map(([, text]) => text);
     const remembered = Number(p.text("PasswordReusePrevention")), days = Number(p.text("MaxPasswordAge"));
@@ -70,11 +65,8 @@ function explainDenial(e: unknown, advice: string): never {
  */
 export async function createDevice(user: string): Promise<Node> {
   const create = async (name: string): Promise<Node> => (await callIAM("CreateVirtualMFADevice", { VirtualMFADeviceName: name })).at("VirtualMFADevice");
-  try {
-    return await create(user);
-  } catch (e) {
-    if (!hasCode(e, "EntityAlreadyExists")) throw e;
-  }
+  const device = await ignoring(create(user), "EntityAlreadyExists");
+  if (device !== undefined) return device;
   try {
     await callIAM("DeleteVirtualMFADevice", { SerialNumber: `arn:aws:iam::${cloud.session?.account}:mfa/${user}` }); // IAM refuses if it is in use
   } catch (e) {
@@ -154,7 +146,7 @@ export async function dependentsOfRole(name: string): Promise<Dependent[]> {
 export async function deletePrincipal(p: Principal, dependents: readonly Dependent[], removed: string[]): Promise<void> {
   try {
     for (const d of dependents.filter(({ what }) => !removed.includes(what))) {
-      await ifExists(d.remove());
+      await ignoring(d.remove(), "NoSuchEntity");
       removed.push(d.what);
     }
     await callIAM(`Delete${p.kind}`, named(p));

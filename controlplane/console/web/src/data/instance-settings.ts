@@ -2,7 +2,7 @@
 import type { Work } from "../parts/form.ts";
 import { states } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
-import { Failure, done, ec2, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
+import { done, ec2, hasCode, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
 import { cloud, type Instance, type State } from "./cloud.ts";
 
 const w = settingWords.restart;
@@ -66,7 +66,7 @@ async function settle(id: string, ...wanted: readonly State[]): Promise<void> {
 /** Fails if the user lacks the permission for a call. Other errors depend on the instance's state, so they are ignored. */
 async function checkPermission(region: string, action: string, params: Params): Promise<void> {
   await ec2(region, action, { ...params, DryRun: true }).catch((e: unknown) => {
-    if (e instanceof Failure && e.code === "UnauthorizedOperation") throw e;
+    if (hasCode(e, "UnauthorizedOperation")) throw e;
   });
 }
 

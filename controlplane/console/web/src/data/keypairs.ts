@@ -1,6 +1,6 @@
 /** EC2 key pairs. */
 import { launchWords } from "../words/launch.ts";
-import { Failure, ec2, type Params } from "./api.ts";
+import { ec2, ignoring, type Params } from "./api.ts";
 import { canMakeKeys, isPasted, makeKey, save } from "./key.ts";
 
 /** Marks a key pair for which the user has no NAME.pem. */
@@ -13,10 +13,8 @@ const sendPublicKey = (region: string, name: string, text: string, more: Params 
 export async function importKeyPair(region: string, name: string, text: string): Promise<void> {
   if (/PRIVATE KEY|PuTTY-User-Key-File/.test(text)) throw new Error(launchWords.privateKey);
   const tag = { "TagSpecification.1.ResourceType": "key-pair", "TagSpecification.1.Tag.1.Key": importedTag, "TagSpecification.1.Tag.1.Value": "true" };
-  await sendPublicKey(region, name, text, tag).catch((e: unknown) => {
-    if (!(e instanceof Failure && e.code === "UnauthorizedOperation")) throw e;
-    return sendPublicKey(region, name, text); // the user may be allowed to import but not to tag
-  });
+  const imported = await ignoring(sendPublicKey(region, name, text, tag), "UnauthorizedOperation");
+  if (imported === undefined) await sendPublicKey(region, name, text); // the user may be allowed to import but not to tag
 }
 
 /** Reports whether a key pair is known to have been imported in the console. */

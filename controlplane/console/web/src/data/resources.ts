@@ -1,7 +1,7 @@
 /** Helpers for EC2's network resources: listing, naming, and deleting what is still being released. */
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
-import { Failure, ec2, pages, sleep, type Node, type Params } from "./api.ts";
+import { ec2, ignoring, pages, sleep, type Node, type Params } from "./api.ts";
 
 /** The action, list member and ID member of each kind. */
 const listings = {
@@ -80,17 +80,12 @@ export async function rename(r: Resource, name: string): Promise<void> {
   await ec2(r.region, name === "" ? "DeleteTags" : "CreateTags", { ResourceId: [r.id], "Tag.1.Key": "Name", "Tag.1.Value": name || undefined });
 }
 
-export const failedWith = (e: unknown, code: string): boolean => e instanceof Failure && e.code === code;
-
 /** Returns undefined if the user may not make a request. Other failures are thrown. */
-export const ifPermitted = <T>(request: Promise<T>): Promise<T | undefined> =>
-  request.catch((e: unknown) => (failedWith(e, "UnauthorizedOperation") || failedWith(e, "AccessDenied") ? undefined : Promise.reject(e)));
+export const ifPermitted = <T>(request: Promise<T>): Promise<T | undefined> => ignoring(request, "UnauthorizedOperation", "AccessDenied");
 
 /** Throws if the user may not make a request. A deletion of several steps calls it first, so that a refusal changes nothing. */
 export async function requirePermission(region: string, action: string, params: Params): Promise<void> {
-  await ec2(region, action, { ...params, DryRun: true }).catch((e: unknown) => {
-    if (!failedWith(e, "DryRunOperation")) throw e;
-  });
+  await ignoring(ec2(region, action, { ...params, DryRun: true }), "DryRunOperation");
 }
 
 /** Asks once a second until `finished` returns true. It returns false after two minutes. */

@@ -1,5 +1,5 @@
 /** Calls of S3. A path is BUCKET or BUCKET/KEY. */
-import { Failure, Node, done, failure, json, quoted, send } from "./api.ts";
+import { Failure, Node, done, json, quoted, send } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { element, type Members } from "./xml-request.ts";
 import { parse } from "./xml.ts";
@@ -13,7 +13,6 @@ export const s3Path = (Path: string, query: Query): string => `s3/${region()}?${
 
 export async function s3Text(method: string, path: string, query: Query = {}, body = "", type = "application/xml"): Promise<string> {
   const answer = await send(s3Path(path, query), { method: "POST", body, headers: { "Content-Type": type, "X-Mica-Method": method } });
-  if (!answer.ok) throw await failure(answer);
   return answer.text();
 }
 
@@ -53,7 +52,6 @@ export async function deleteObject(o: Stored): Promise<void> {
 async function checkReadable(o: Stored): Promise<void> {
   await s3Text("HEAD", pathOf(o), versionOf(o)).catch(async () => {
     const answer = await send(s3Path(pathOf(o), versionOf(o)), {});
-    if (!answer.ok) throw await failure(answer);
     await answer.body?.cancel();
   });
 }

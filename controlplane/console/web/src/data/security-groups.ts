@@ -1,12 +1,12 @@
 /** Security groups that forms create for load balancers and Auto Scaling groups, and their rules. */
 import type { Work } from "../parts/form.ts";
-import { ec2, type Node, type Params } from "./api.ts";
-import { describe, failedWith, poll, tagged } from "./resources.ts";
+import { ec2, ignoring, type Node, type Params } from "./api.ts";
+import { describe, poll, tagged } from "./resources.ts";
 
 /** Deletes a group after the interfaces that are being removed have released it. */
 export async function deleteGroupWhenFree(region: string, id: string): Promise<void> {
   const remove = (): Promise<unknown> => ec2(region, "DeleteSecurityGroup", { GroupId: id });
-  const deleted = await poll(() => remove().then(() => true, (e: unknown) => (failedWith(e, "DependencyViolation") ? false : Promise.reject(e))));
+  const deleted = await poll(async () => (await ignoring(remove(), "DependencyViolation")) !== undefined);
   if (!deleted) await remove(); // for its error
 }
 
@@ -30,12 +30,10 @@ export async function allowPort(region: string, group: string, r: PortRule, work
     ? { [`${p}Groups.1.GroupId`]: r.source, [`${p}Groups.1.Description`]: r.description }
     : { [r.source.includes(":") ? `${p}Ipv6Ranges.1.CidrIpv6` : `${p}IpRanges.1.CidrIp`]: r.source };
   const params = { GroupId: group, [`${p}IpProtocol`]: r.protocol, [`${p}FromPort`]: r.port, [`${p}ToPort`]: r.port, ...source };
-  try {
-    const ids = (await ec2(region, "AuthorizeSecurityGroupIngress", params)).list("securityGroupRuleSet").map((x) => x.text("securityGroupRuleId"));
-    work.undo(ids.join(", "), () => ec2(region, "RevokeSecurityGroupIngress", { GroupId: group, SecurityGroupRuleId: ids }));
-  } catch (e) {
-    if (!failedWith(e, "InvalidPermission.Duplicate")) throw e;
-  }
+  const added = await ignoring(ec2(region, "AuthorizeSecurityGroupIngress", params), "InvalidPermission.Duplicate");
+  if (added === undefined) return;
+  const ids = added.list("securityGroupRuleSet").map((x) => x.text("securityGroupRuleId"));
+  work.undo(ids.join(", "), () => ec2(region, "RevokeSecurityGroupIngress", { GroupId: group, SecurityGroupRuleId: ids }));
 }
 
 /** Deletes the rules of a group that `matches` selects. */

@@ -1,9 +1,8 @@
 /** The form that adds an MFA device for the user who is signed in. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
-import { messageOf } from "../data/api.ts";
-import type { Node } from "../data/api.ts";
-import { callIAM, createDevice, deviceName, hasCode } from "../data/iam.ts";
+import { hasCode, ignoring, messageOf, type Node } from "../data/api.ts";
+import { callIAM, createDevice, deviceName } from "../data/iam.ts";
 import type { Form } from "../parts/form.ts";
 import { Copy } from "../parts/parts.tsx";
 import { mfa as w } from "../words/access.ts";
@@ -36,10 +35,9 @@ export async function addDevice(user: string, failed: (e: Error) => void): Promi
   let enabled = false;
   const discard = (): void => {
     if (enabled) return;
-    callIAM("DeleteVirtualMFADevice", { SerialNumber: serial }).catch((e: unknown) => {
-      const takenOver = hasCode(e, "NoSuchEntity") || hasCode(e, "DeleteConflict"); // by a setup in another tab
-      if (!takenOver) failed(new Error(w.leftOver(deviceName(serial), messageOf(e))));
-    });
+    // These codes mean that a setup in another tab has taken the device over.
+    ignoring(callIAM("DeleteVirtualMFADevice", { SerialNumber: serial }), "NoSuchEntity", "DeleteConflict")
+      .catch((e: unknown) => failed(new Error(w.leftOver(deviceName(serial), messageOf(e)))));
   };
   return {
     action: w.add,

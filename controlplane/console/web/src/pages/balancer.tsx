@@ -1,9 +1,9 @@
 /** The page of a load balancer: its addresses, listeners, target groups and targets. */
 import type { VNode } from "preact";
-import { elb, quoted, type Node } from "../data/api.ts";
+import { elb, ignoring, quoted, type Node } from "../data/api.ts";
 import { listBalancers, listListeners, listTargetGroups, nameInARN, nodesOf, type Balancer } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
-import { failedWith, labelsOf } from "../data/resources.ts";
+import { labelsOf } from "../data/resources.ts";
 import {
   addListenerForm, addressTypeForm, addTargetsForm, clientAddressForm, deleteBalancerForm, healthCheckForm, removeListenerForm,
 } from "../forms/balancers.ts";
@@ -112,9 +112,8 @@ const Sections = ({ b }: { b: Balancer }): VNode => (
   </>
 );
 
-async function findBalancer(region: string, name: string): Promise<Balancer | undefined> {
-  return (await listBalancers(region, { "Names.member": [name] }).catch((e: unknown) => (failedWith(e, "LoadBalancerNotFound") ? [] : Promise.reject(e))))[0];
-}
+const findBalancer = async (region: string, name: string): Promise<Balancer | undefined> =>
+  (await ignoring(listBalancers(region, { "Names.member": [name] }), "LoadBalancerNotFound"))?.[0];
 
 export function BalancerPage({ region, name }: { region: string; name: string }): VNode {
   const [b, failure] = useResource(() => findBalancer(region, name), true);

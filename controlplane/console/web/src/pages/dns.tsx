@@ -1,8 +1,7 @@
 /** The lists of hosted zones and health checks, and a zone's page. */
 import type { VNode } from "preact";
-import type { Node } from "../data/api.ts";
+import { ignoring, type Node } from "../data/api.ts";
 import { get, listChecks, listRecords, listZones, policyOf, post, readable, remove, replaceRecord, targetOf, valuesOf, zoneOf, type Zone } from "../data/dns.ts";
-import { failedWith } from "../data/resources.ts";
 import { associateVPC, editRecord, newCheck, newRecord, newZone } from "../forms/dns.ts";
 import { Called, Id, Link } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
@@ -71,7 +70,7 @@ async function vpcRows(zone: Zone): Promise<Row[]> {
 }
 
 export function ZonePage({ id }: { id: string }): VNode {
-  const [found, failure] = useResource(() => get(`hostedzone/${id}`).catch((e: unknown) => (failedWith(e, "NoSuchHostedZone") ? undefined : Promise.reject(e))));
+  const [found, failure] = useResource(() => ignoring(get(`hostedzone/${id}`), "NoSuchHostedZone"));
   if (found === undefined || found === null) return <><ErrorMessage of={failure} />{found === null && <p class="quiet">{w.zone.missing}</p>}</>;
   const zone = zoneOf(found.at("HostedZone"));
   return (

@@ -1,12 +1,11 @@
 /** The lists of experiment templates and experiments, and an experiment's page. */
 import type { VNode } from "preact";
-import { quoted } from "../data/api.ts";
+import { ignoring, quoted } from "../data/api.ts";
 import type { State as Shape } from "../data/cloud.ts";
 import {
   fis, listAll, nameOf, pageOf, startExperiment, stopExperiment,
   type Experiment, type ExperimentSummary, type ResolvedTarget, type State, type TemplateSummary,
 } from "../data/experiments.ts";
-import { failedWith } from "../data/resources.ts";
 import { createFromJSON, createTemplate, editTemplate, startForm } from "../forms/experiments.ts";
 import { Frame } from "../frame.tsx";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
@@ -89,9 +88,7 @@ function Actions({ experiment, targets }: Details): VNode {
 }
 
 function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
-  const load = (): Promise<Details | undefined> =>
-    loadDetails(region, id).catch((e: unknown) => (failedWith(e, "ResourceNotFoundException") ? undefined : Promise.reject(e)));
-  const [details, failure] = useResource(load, true);
+  const [details, failure] = useResource(() => ignoring(loadDetails(region, id), "ResourceNotFoundException"), true);
   const [busy, wrong, run] = useWork();
   if (details === undefined || details === null) return <><ErrorMessage of={failure} />{details === null && <p class="quiet">{w.missing}</p>}</>;
   const e = details.experiment, alarms = e.stopConditions.flatMap((s) => s.value?.replace(/^.*?:alarm:/, "") ?? []);

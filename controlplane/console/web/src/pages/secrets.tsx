@@ -1,7 +1,6 @@
 /** The list of secrets, and a secret's page. A value is only fetched when the user asks for it. */
 import type { VNode } from "preact";
-import { quoted } from "../data/api.ts";
-import { failedWith } from "../data/resources.ts";
+import { ignoring, quoted } from "../data/api.ts";
 import { ask, change, listSecrets, regionOf, secrets, type Secret, type Version } from "../data/secrets.ts";
 import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue } from "../forms/secrets.tsx";
 import { setTagForm } from "../forms/tags.ts";
@@ -42,8 +41,7 @@ async function versionRows(s: Secret): Promise<Row[]> {
 }
 
 function SecretPage({ region, name }: { region: string; name: string }): VNode {
-  const [s, failure] = useResource(() => secrets<Secret>(region, "DescribeSecret", { SecretId: name })
-    .catch((e: unknown) => (failedWith(e, "ResourceNotFoundException") ? undefined : Promise.reject(e))));
+  const [s, failure] = useResource(() => ignoring(secrets<Secret>(region, "DescribeSecret", { SecretId: name }), "ResourceNotFoundException"));
   if (s === undefined || s === null) return <><ErrorMessage of={failure} />{s === null && <p class="quiet">{w.missing}</p>}</>;
   return (
     <>

@@ -1,7 +1,7 @@
 /** The lists of security groups and network ACLs. */
 import type { VNode } from "preact";
-import { ec2 } from "../data/api.ts";
-import { describe, failedWith, labelsOf, type Resource } from "../data/resources.ts";
+import { ec2, hasCode } from "../data/api.ts";
+import { describe, labelsOf, type Resource } from "../data/resources.ts";
 import { ownerOf } from "../data/vpc-delete.ts";
 import { createACLForm, createGroupForm, deleteACLForm } from "../forms/security-groups.ts";
 import { Id } from "../parts/cells.tsx";
@@ -35,7 +35,7 @@ async function usersOfGroups(region: string): Promise<(group: string) => string>
 
 async function deleteGroup(g: Resource): Promise<void> {
   await ec2(g.region, "DeleteSecurityGroup", { GroupId: g.id }).catch((e: unknown) => {
-    throw failedWith(e, "DependencyViolation") ? new Error(w.inUse(g.name)) : e;
+    throw hasCode(e, "DependencyViolation") ? new Error(w.inUse(g.name)) : e;
   });
 }
 

@@ -53,7 +53,7 @@ export function ErrorMessage({ of }: { of: unknown }): VNode | null {
   return (
     <p class="error" role="alert">
       <Mark is="failed" />
-      <span>{text}{of instanceof Failure && of.code !== "" && <span class="faint" title={`${words.failed.request} ${of.request}`}> {of.code}</span>}</span>
+      <span>{text}{of instanceof Failure && of.showsCode && of.code !== "" && <span class="faint" title={`${words.failed.request} ${of.request}`}> {of.code}</span>}</span>
     </p>
   );
 }
