@@ -12,11 +12,13 @@ import { count, timeOf, words } from "./words.ts";
 
 interface Props {
   readonly title: string;
+  /** The page begins with its title as a plain heading. */
+  readonly heading?: boolean;
   readonly command?: string;
   readonly children: ComponentChildren;
 }
 
-export function Frame({ title, command, children }: Props): VNode {
+export function Frame({ title, heading = false, command, children }: Props): VNode {
   const c = useCloud();
   const at = useRoute();
   const find = useRef<HTMLInputElement>(null);
@@ -62,6 +64,7 @@ export function Frame({ title, command, children }: Props): VNode {
   const operators = s?.operator === true ? operatorPlaces : [];
   const there = [...c.instances.values()].filter((i) => i.state !== "terminated").length;
   const unlisted = c.failure !== null && showsInstances.test(at.pathname) && <div><b>{words.instances.unlisted}</b><ErrorMessage of={c.failure} /></div>;
+  const head = heading && <div class="head"><h1>{title}</h1></div>;
   return (
     <div class="frame">
       <a class="btn skip" href="#page">{words.toPage}</a>
@@ -83,7 +86,7 @@ export function Frame({ title, command, children }: Props): VNode {
         <button class="btn plain p2" onClick={() => void leave()}>{words.signOut}</button>
         {at.pathname !== "/launch" && <a class="btn main" href="/launch">{words.launch}</a>}
       </header>
-      <main class="page" id="page" tabIndex={-1}>{s?.visit !== undefined && <VisitBanner of={s.visit} />}{unlisted}{children}{at.pathname === "/" && <div class="elsewhere">{[...further, ...operators, ...last].map((p) => <a class="btn" href={`/${p}`}>{words.places[p]}</a>)}<button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
+      <main class="page" id="page" tabIndex={-1}>{s?.visit !== undefined && <VisitBanner of={s.visit} />}{unlisted}{head}{children}{at.pathname === "/" && <div class="elsewhere">{[...further, ...operators, ...last].map((p) => <a class="btn" href={`/${p}`}>{words.places[p]}</a>)}<button class="btn" onClick={() => void leave()}>{words.signOut}</button></div>}</main>
       <footer class="status">
         <Same command={command} />
         <span class="push row" role="status">{c.live ? <span class="state"><Mark is="running" />{words.live}</span> : <span class="state">{words.from(timeOf(c.heard))}</span>}</span>

@@ -7,6 +7,12 @@ export const plural = (n: number, one: string, many = `${one}s`): string => `${c
 /** Numbers within texts count as numbers: 9 GiB comes before 10 GiB. */
 export const natural = new Intl.Collator("en", { numeric: true }).compare;
 
+/** Returns a filter for the texts that have each of the wanted words somewhere. */
+export function hasWords(wanted: string): (text: string) => boolean {
+  const all = wanted.toLowerCase().split(/\s+/);
+  return (text) => all.every((w) => text.toLowerCase().includes(w));
+}
+
 const clock = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 export const timeOf = (at: Date): string => clock.format(at);
 /** A moment in the viewer's zone, for a title: with UTC beside it. */
@@ -51,7 +57,6 @@ export const words = {
   toPage: "Skip to content",
   signOut: "Sign out",
   signIn: {
-    title: "Sign in",
     key: "Access key",
     secret: "Secret key",
     account: "Account",
@@ -381,10 +386,8 @@ export const words = {
   },
   matrix: {
     help: "Rows are sources and columns are destinations. Instances with the same rules are grouped.",
-    ask: "Test",
     yes: "reachable",
     no: "blocked",
-    inside: "within the group",
     more: (first: string, n: number) => (n === 1 ? first : `${first} and ${count(n - 1)} more`),
     left: (n: number) => `${plural(n, "instance")} in smaller groups ${n === 1 ? "is" : "are"} not shown.`,
     none: "No instances to test.",
@@ -544,7 +547,6 @@ export const words = {
     guest: (name: string, state: string, host: string) => `Instance ${name}: ${state}${host === "" ? "" : ` on ${host}`}`,
   },
   failed: {
-    code: "Code",
     request: "Request ID",
     unreachable: "Cannot reach the server. Your input is kept; the console is reconnecting.",
   },

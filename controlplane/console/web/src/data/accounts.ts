@@ -48,7 +48,7 @@ export async function createAccounts(names: readonly string[], options: Omit<New
     try {
       created.push(await json<NewAccount>("operator/accounts", "POST", { name, ...options }));
       for (const command of [`mica account create ${quoted(name)}`, ...quotaCommands(name, options.quotas ?? {})]) done({ command });
-      if (options.max_run_time || options.idle_stop) done({ command: runLimitsCommand(name, options) });
+      if (options.max_run_time || options.idle_stop) done({ command: `mica ${runLimitsCommand(name, options)}` });
     } catch (e) {
       const reason = messageOf(e).trim().replace(/^[A-Z][A-Za-z]+: /, ""); // without the error code
       if (e instanceof Failure && e.status === 400) {

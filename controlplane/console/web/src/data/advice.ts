@@ -1,5 +1,5 @@
 /** Advice: the account's own from Cost Optimization Hub, and that of all accounts from the operator's API. */
-import { json, target } from "./api.ts";
+import { json, jsonPages, target } from "./api.ts";
 import type { Advice, AdviceItem } from "./types.gen.ts";
 
 /** The members of an item that both sources have. */
@@ -16,17 +16,10 @@ interface Recommendation {
   readonly currencyCode: string;
 }
 
-interface Page { readonly items: readonly Recommendation[]; readonly nextToken?: string }
-
 /** Returns the advice for all regions, whichever region is asked. */
 export async function ownAdvice(region: string): Promise<{ currency: string; items: readonly Hint[] }> {
-  const all: Recommendation[] = [];
-  let nextToken: string | undefined;
-  do {
-    const page = await target<Page>(region, "cost-optimization-hub", "CostOptimizationHubService.ListRecommendations", { nextToken });
-    all.push(...page.items);
-    nextToken = page.nextToken;
-  } while (nextToken !== undefined);
+  const ask = (more: object): Promise<unknown> => target(region, "cost-optimization-hub", "CostOptimizationHubService.ListRecommendations", more);
+  const all = await jsonPages<Recommendation>(ask, "items", "nextToken");
   const items = all.map((r): Hint => ({
     account: r.accountId, region: r.region, resource: r.resourceId, tags: Object.fromEntries((r.tags ?? []).map((t) => [t.key, t.value])),
     evidence: r.currentResourceSummary, action: r.recommendedResourceSummary, monthly_saving: r.estimatedMonthlySavings, account_name: "",

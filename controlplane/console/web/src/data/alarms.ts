@@ -1,9 +1,9 @@
 /** CloudWatch alarms. */
 import { alarms as w } from "../words/monitoring.ts";
-import { cloudwatch, pages, type Node, type Params } from "./api.ts";
+import { cloudwatch, numbered, pages, type Node, type Params } from "./api.ts";
 
 /** A metric of AWS/EC2 that the forms offer. One unit in a form is `scale` units of the metric. */
-export interface Metric { readonly name: string; readonly label: string; readonly scale: number }
+interface Metric { readonly name: string; readonly label: string; readonly scale: number }
 
 /** Bytes are counted by the minute, and entered as MB/s. */
 const megabytes = 60e6;
@@ -40,8 +40,6 @@ const plainMembers = [
 export function keptSettings(alarm: Node): Params {
   const params: Params = Object.fromEntries(plainMembers.map((member) => [member, alarm.text(member) || undefined]));
   for (const list of ["OKActions", "InsufficientDataActions"]) params[`${list}.member`] = actionsOf(alarm, list);
-  alarm.list("Dimensions").forEach((d, n) => {
-    for (const member of ["Name", "Value"]) params[`Dimensions.member.${n + 1}.${member}`] = d.text(member);
-  });
-  return params;
+  const dimensions = alarm.list("Dimensions").map((d) => ({ Name: d.text("Name"), Value: d.text("Value") }));
+  return { ...params, ...numbered("Dimensions.member", dimensions) };
 }

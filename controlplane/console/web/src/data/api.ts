@@ -63,6 +63,21 @@ export function form(action: string, version: string, params: Params): URLSearch
   return out;
 }
 
+/** The parameters of a list of structures, such as Tag.1.Key. */
+export const numbered = (prefix: string, items: readonly Params[]): Params =>
+  Object.fromEntries(items.flatMap((item, n) => Object.entries(item).map(([name, value]) => [`${prefix}.${n + 1}.${name}`, value])));
+
+export type Filters = Readonly<Record<string, string | readonly string[]>>;
+
+export const filtered = (filters: Filters): Params =>
+  numbered("Filter", Object.entries(filters).map(([Name, value]) => ({ Name, Value: [value].flat() })));
+
+/** The parameters that tag a new resource. Tags with an empty value are left out. */
+export function tagged(ResourceType: string, tags: Readonly<Record<string, string>>): Params {
+  const all = Object.entries(tags).filter(([, value]) => value !== "").map(([Key, Value]) => ({ Key, Value }));
+  return all.length === 0 ? {} : numbered("TagSpecification", [{ ResourceType, ...numbered("Tag", all) }]);
+}
+
 let whenEnded = (): void => {};
 export const onSessionEnd = (f: () => void): void => {
   whenEnded = f;
@@ -157,11 +172,23 @@ export async function pages(ask: (more: Params) => Promise<Node>, member: string
   }
 }
 
-/** Calls an action of a service that speaks JSON. */
-export async function target<T>(region: string, service: string, target: string, body: object): Promise<T> {
-  const answer = await send(`api/${region}/${service}/`, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": target } });
-  return (await answer.json()) as T;
+export const ec2Pages = (region: string, action: string, member: string, params: Params = {}): Promise<Node[]> =>
+  pages((more) => ec2(region, action, { ...params, ...more }), member, "NextToken", "nextToken");
+
+/** Is like `pages` for a service that speaks JSON. It stops when it has `enough` items. */
+export async function jsonPages<T>(ask: (more: Record<string, string>) => Promise<unknown>, member: string, token = "NextToken", enough = Infinity): Promise<T[]> {
+  const all: T[] = [];
+  for (let more = {}; ; ) {
+    const page = (await ask(more)) as Record<string, unknown>;
+    all.push(...((page[member] ?? []) as T[]));
+    if (!page[token] || all.length >= enough) return all;
+    more = { [token]: page[token] };
+  }
 }
+
+/** Calls an action of a service that speaks JSON. */
+export const target = <T>(region: string, service: string, target: string, body: object): Promise<T> =>
+  postBody(`api/${region}/${service}/`, JSON.stringify(body), { "Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": target });
 
 /** Calls an action of a service that speaks REST-XML. The request to the console's server is always a POST, which other sites cannot send. */
 export async function rest(region: string, service: string, method: string, path: string, body: string): Promise<Node> {
@@ -174,11 +201,16 @@ export async function json<T>(path: string, method = "GET", body?: unknown): Pro
   return (answer.status === 204 ? undefined : await answer.json()) as T;
 }
 
-/** Asks the console's own part of the server about a call or a text. */
-export async function about<T>(path: string, body: URLSearchParams | string): Promise<T> {
-  const answer = await send(path, { method: "POST", body });
-  return (await answer.json()) as T;
+/** Makes a change through the operator's API, and reports the `mica` command that does the same. */
+export async function operate<T = void>(command: string, method: string, path: string, body?: unknown): Promise<T> {
+  const result = await json<T>(`operator/${path}`, method, body);
+  done({ command: `mica ${command}` });
+  return result;
 }
+
+/** Posts a body as it is, and returns the answer's JSON. */
+export const postBody = async <T>(path: string, body: URLSearchParams | string, headers: HeadersInit = {}): Promise<T> =>
+  (await send(path, { method: "POST", body, headers })).json();
 
 /** Runs a recipe of internal/client/recipe on the server, which finishes or undoes it even if the page is closed. */
 export async function recipe<Name extends keyof Recipes>(region: string, name: Name, options: Partial<Recipes[Name]>): Promise<unknown> {

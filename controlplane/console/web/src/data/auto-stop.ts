@@ -1,5 +1,5 @@
 /** The tags that make an instance expire or stop when idle, and the operator's limits on an account. The server validates them. */
-import { done, ec2, json, quoted } from "./api.ts";
+import { ec2, numbered, operate, quoted, type Params } from "./api.ts";
 import type { Instance } from "./cloud.ts";
 import type { RunLimits } from "./types.gen.ts";
 
@@ -36,10 +36,10 @@ export async function setAutoStop(i: Instance, to: AutoStop): Promise<void> {
   const old = autoStopTags(autoStopOf(i)), next = autoStopTags(to);
   if (actionTag in i.tags) old[actionTag] = i.tags[actionTag] ?? "";
   const changed = Object.keys({ ...old, ...next }).filter((key) => old[key] !== next[key]), removed = changed.filter((key) => !(key in next));
-  const call = (action: string, params: string[][]): Promise<unknown> => ec2(i.region, action, { ResourceId: [i.id], ...Object.fromEntries(params) });
+  const call = (action: string, tags: Params[]): Promise<unknown> => ec2(i.region, action, { ResourceId: [i.id], ...numbered("Tag", tags) });
   const value = (key: string): string => next[key] ?? (key === actionTag ? "stop" : "none");
-  if (changed.length > 0) await call("CreateTags", changed.flatMap((key, n) => [[`Tag.${n + 1}.Key`, key], [`Tag.${n + 1}.Value`, value(key)]]));
-  if (removed.length > 0) await call("DeleteTags", removed.map((key, n) => [`Tag.${n + 1}.Key`, key]));
+  if (changed.length > 0) await call("CreateTags", changed.map((Key) => ({ Key, Value: value(Key) })));
+  if (removed.length > 0) await call("DeleteTags", removed.map((Key) => ({ Key })));
 }
 
 /** Returns the operator's limits on this account. An empty string is no limit. */
@@ -50,9 +50,7 @@ export async function ownRunLimits(region: string): Promise<Required<RunLimits>>
 }
 
 export const runLimitsCommand = (account: string, l: RunLimits): string =>
-  `mica account auto-stop ${quoted(account)} --max-run-time ${quoted(l.max_run_time || "none")} --idle-stop ${quoted(l.idle_stop || "none")}`;
+  `account auto-stop ${quoted(account)} --max-run-time ${quoted(l.max_run_time || "none")} --idle-stop ${quoted(l.idle_stop || "none")}`;
 
-export async function setRunLimits(account: string, limits: RunLimits): Promise<void> {
-  await json(`operator/accounts/${account}/run-limits`, "PUT", limits);
-  done({ command: runLimitsCommand(account, limits) });
-}
+export const setRunLimits = (account: string, limits: RunLimits): Promise<void> =>
+  operate(runLimitsCommand(account, limits), "PUT", `accounts/${account}/run-limits`, limits);

@@ -2,10 +2,11 @@
 import type { Work } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { balancing } from "../words/scaling.ts";
-import { done, elb, pages, target, type Node, type Params } from "./api.ts";
+import { done, elb, numbered, pages, target, type Node, type Params } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { randomHex, toBase64 } from "./encoding.ts";
 import { groupToOpen } from "./groups.ts";
-import { describe, ifPermitted, isMainTable, labelsOf, randomSuffix, toBase64, type Resource } from "./resources.ts";
+import { describe, ifPermitted, isMainTable, labelsOf, type Resource } from "./resources.ts";
 import { allowPort, createSecurityGroup, deleteGroupWhenFree, revokeReferences, revokeRules } from "./security-groups.ts";
 
 /** Marks the security group that was created with a load balancer. Its value is the load balancer's name. */
@@ -80,13 +81,13 @@ export async function sourcesOf(b: Balancer): Promise<string[]> {
   return own === undefined ? b.groups.slice(0, 1) : [own.id];
 }
 
-export interface Targets { readonly instances: readonly string[]; readonly admit: boolean }
+interface Targets { readonly instances: readonly string[]; readonly admit: boolean }
 
 export async function addTargets(b: Balancer, targetGroup: Node, t: Targets, work: Work): Promise<void> {
   if (t.instances.length === 0) return;
   const groups = t.instances.flatMap((id) => cloud.instances.get(id) ?? []).map(groupToOpen);
   if (t.admit) await admit(b.region, groups, await sourcesOf(b), targetGroup, work);
-  const targets = Object.fromEntries(t.instances.map((id, n) => [`Targets.member.${n + 1}.Id`, id]));
+  const targets = numbered("Targets.member", t.instances.map((Id) => ({ Id })));
   await elb(b.region, "RegisterTargets", { TargetGroupArn: targetGroup.text("TargetGroupArn"), ...targets });
 }
 
@@ -114,7 +115,7 @@ export interface NewListener extends Targets {
 async function createTargetGroup(b: Balancer, l: NewListener, work: Work): Promise<string> {
   const plain = `${b.name.slice(0, 21)}-${l.targetPort}`;
   const taken = (await listTargetGroups(b.region)).some((g) => g.text("TargetGroupName") === plain);
-  const params = { Name: taken ? `${plain}-${randomSuffix()}` : plain, Protocol: targetProtocol(l.protocol), Port: l.targetPort, VpcId: b.vpc };
+  const params = { Name: taken ? `${plain}-${randomHex(2)}` : plain, Protocol: targetProtocol(l.protocol), Port: l.targetPort, VpcId: b.vpc };
   const group = (await elb(b.region, "CreateTargetGroup", params)).at("TargetGroups", "member"), arn = group.text("TargetGroupArn");
   work.undo(params.Name, () => elb(b.region, "DeleteTargetGroup", { TargetGroupArn: arn }));
   await addTargets(b, group, l, work);
@@ -145,7 +146,7 @@ export async function removeListener(b: Balancer, listener: Node, own: Resource 
     r.text("isEgress") !== "true" && protocols.includes(r.text("ipProtocol")) && r.text("fromPort") === port && r.text("toPort") === port);
 }
 
-export interface NewBalancer {
+interface NewBalancer {
   readonly name: string;
   readonly type: string;
   readonly internal: boolean;
@@ -170,7 +171,7 @@ async function requirePublicSubnets(region: string, o: NewBalancer): Promise<voi
 export async function createBalancer(region: string, o: NewBalancer, l: NewListener, work: Work): Promise<void> {
   if (!o.internal) await requirePublicSubnets(region, o);
   work.progress(net.creating(net.kinds.balancer));
-  const own = { vpc: o.vpc, name: `balancer-${o.name}-${randomSuffix()}`, description: balancing.groupDescription, tags: { [ownerTag]: o.name } };
+  const own = { vpc: o.vpc, name: `balancer-${o.name}-${randomHex(2)}`, description: balancing.groupDescription, tags: { [ownerTag]: o.name } };
   const group = await createSecurityGroup(region, own, work);
   const created = await elb(region, "CreateLoadBalancer", {
     Name: o.name, Type: o.type, Scheme: o.internal ? "internal" : undefined, "Subnets.member": o.subnets, "SecurityGroups.member": [group],

@@ -1,5 +1,5 @@
 /** An account's own budgets, and the budgets that the operator sets. */
-import { done, json, quoted, target } from "./api.ts";
+import { done, json, jsonPages, operate, quoted, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { Amount } from "./costs.ts";
 import type { AccountBudget, BudgetChange } from "./types.gen.ts";
@@ -32,10 +32,7 @@ export async function changeBudget(action: string, body: object): Promise<void> 
   done({ command: `aws budgets ${name} --account-id ${cloud.session?.account} --cli-input-json ${quoted(JSON.stringify(body))}` });
 }
 
-async function listAll<T>(action: string, member: string, NextToken?: string): Promise<T[]> {
-  const page = await call<Record<string, T[]> & { NextToken?: string }>(action, { NextToken });
-  return [...(page[member] ?? []), ...(page.NextToken === undefined ? [] : await listAll<T>(action, member, page.NextToken))];
-}
+const listAll = <T>(action: string, member: string): Promise<T[]> => jsonPages((more) => call(action, more), member);
 
 export async function listBudgets(): Promise<[Budget, Alert[]][]> {
   const [budgets, alerts] = await Promise.all([
@@ -56,7 +53,4 @@ export async function setAccountBudget(account: string, settings: BudgetChange):
   done({ command: `mica budget set ${account} ${b.amount} ${flags}` });
 }
 
-export async function removeAccountBudget(account: string): Promise<void> {
-  await json(`operator/accounts/${account}/budget`, "DELETE");
-  done({ command: `mica budget remove ${account}` });
-}
+export const removeAccountBudget = (account: string): Promise<void> => operate(`budget remove ${account}`, "DELETE", `accounts/${account}/budget`);

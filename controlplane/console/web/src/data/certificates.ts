@@ -1,6 +1,6 @@
 /** ACM's certificates, and the validation records of requested certificates. */
 import { certificates as w } from "../words/certificates.ts";
-import { messageOf, target } from "./api.ts";
+import { jsonPages, messageOf, target } from "./api.ts";
 import { listZones, post, readable } from "./dns.ts";
 
 export const acm = <T>(region: string, action: string, body: object): Promise<T> => target<T>(region, "acm", `CertificateManager.${action}`, body);
@@ -15,28 +15,19 @@ export interface Summary {
   readonly NotAfter?: number;
 }
 
-export interface Validation {
+interface Validation {
   readonly DomainName: string;
   readonly ValidationStatus: string;
   readonly ResourceRecord: { readonly Name: string; readonly Value: string };
 }
 
-export interface Detail {
+interface Detail {
   readonly DomainValidationOptions: readonly Validation[];
   readonly RenewalSummary?: { readonly RenewalStatus: string; readonly RenewalStatusReason?: string; readonly DomainValidationOptions: readonly Validation[] };
 }
 
-export async function listCertificates(region: string): Promise<Summary[]> {
-  type Page = { CertificateSummaryList: readonly Summary[]; NextToken?: string };
-  const all: Summary[] = [];
-  let NextToken: string | undefined;
-  do {
-    const page: Page = await acm<Page>(region, "ListCertificates", { NextToken });
-    all.push(...page.CertificateSummaryList);
-    NextToken = page.NextToken;
-  } while (NextToken !== undefined);
-  return all;
-}
+export const listCertificates = (region: string, filter: object = {}): Promise<Summary[]> =>
+  jsonPages((more) => acm(region, "ListCertificates", { ...filter, ...more }), "CertificateSummaryList");
 
 export const describeCertificate = async (region: string, CertificateArn: string): Promise<Detail> =>
   (await acm<{ Certificate: Detail }>(region, "DescribeCertificate", { CertificateArn })).Certificate;

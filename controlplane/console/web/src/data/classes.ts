@@ -1,6 +1,7 @@
 /** Classes, through the operator's API. */
 import { classWords as w } from "../words/classes.ts";
 import { json, send } from "./api.ts";
+import { toBase64 } from "./encoding.ts";
 import type { Class, ClassDetails, RosterImport, RosterResult, SignInLinks, Student } from "./types.gen.ts";
 
 export type ImportOptions = Omit<RosterImport, "roster">;
@@ -22,7 +23,7 @@ const maxRosterBytes = 2 << 20;
 export async function importRoster(name: string, file: File, options: ImportOptions, dryRun: boolean): Promise<RosterResult> {
   if (file.size > maxRosterBytes) throw new Error(w.tooLarge);
   const bytes = await file.arrayBuffer().catch(() => Promise.reject(new Error(w.unreadable)));
-  const roster = btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCharCode(byte)).join(""));
+  const roster = toBase64(new Uint8Array(bytes));
   return json(classRoute(name, "import"), "POST", { ...options, roster, dry_run: dryRun, console: location.origin });
 }
 

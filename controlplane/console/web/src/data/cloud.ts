@@ -1,8 +1,9 @@
 /** What the pages know of the cloud, kept true by the stream of changes. */
 import { useEffect, useReducer } from "preact/hooks";
-import { ec2, json, sleep, type Node } from "./api.ts";
+import { ec2, filtered, json, sleep, type Node } from "./api.ts";
+import { changeSignal } from "./hooks.ts";
 import type { Fleet, Host, News, Session } from "./types.gen.ts";
-import { natural, states } from "../words.ts";
+import { hasWords, natural, states } from "../words.ts";
 
 export type State = keyof typeof states;
 
@@ -40,7 +41,7 @@ export function stateOf(name: string, reason: string): State {
   return name in states ? (name as State) : "pending";
 }
 
-export function instanceOf(n: Node, region: string): Instance {
+function instanceOf(n: Node, region: string): Instance {
   const tags = n.tags();
   const id = n.text("instanceId");
   return {
@@ -72,6 +73,8 @@ const nextPages = 1000;
 
 const noFleet: Required<Fleet> = { Tag: "", Accounts: {}, Instances: [] };
 
+const [announce, useChanges] = changeSignal();
+
 export class Cloud {
   session: Session | null = null;
   instances = new Map<string, Instance>();
@@ -93,7 +96,6 @@ export class Cloud {
   refreshed = 0; // counts the changes that this page made
   private operatorLast = Promise.resolve();
   private operatorNext: Promise<void> | null = null;
-  private readonly watchers = new Set<() => void>();
   private stream: EventSource | null = null;
 
   get regions(): readonly string[] {
@@ -105,31 +107,27 @@ export class Cloud {
     return this.regions[0] ?? "";
   }
 
-  watch(f: () => void): () => void {
-    this.watchers.add(f);
-    return () => this.watchers.delete(f);
-  }
-  private tell(): void {
-    for (const f of this.watchers) f();
+  /** Lists something in each region, and joins the lists. */
+  async inAllRegions<T>(list: (region: string) => Promise<readonly T[]>): Promise<T[]> {
+    return (await Promise.all(this.regions.map((region) => list(region)))).flat();
   }
 
   /** Makes the page load its lists again, after a change that the stream may not announce. */
   refresh(): void {
     this.rest++;
     this.refreshed++;
-    this.tell();
+    announce();
   }
 
   async begin(session: Session): Promise<void> {
     this.session = session;
     this.follow();
-    this.tell();
+    announce();
     await this.all();
   }
 
   end(): void {
-    this.stream?.close();
-    this.stream = null;
+    this.leave();
     this.session = null;
     this.instances = new Map();
     this.hosts = [];
@@ -139,7 +137,7 @@ export class Cloud {
     this.operatorFailure = null;
     this.loaded = false;
     this.failure = null;
-    this.tell();
+    announce();
   }
 
   /** Lists all instances again. The pages show a failure in place of the list. */
@@ -150,7 +148,7 @@ export class Cloud {
   private fail(e: unknown): void {
     if (this.session === null) return;
     this.failure = e;
-    this.tell();
+    announce();
   }
 
   /** Asks for all instances of all regions, and for hosts once the first of them are shown. */
@@ -165,7 +163,7 @@ export class Cloud {
         token = page.text("nextToken");
         if (!this.loaded) {
           this.instances = new Map(found);
-          this.tell();
+          announce();
         }
         hosts ??= this.operator();
       } while (token !== "");
@@ -173,7 +171,7 @@ export class Cloud {
     this.instances = found;
     this.loaded = true;
     this.failure = null;
-    this.tell();
+    announce();
     await hosts;
   }
 
@@ -183,7 +181,7 @@ export class Cloud {
       this.operatorNext = null;
       await this.listForOperator().catch((e: unknown) => {
         this.operatorFailure = e;
-        this.tell();
+        announce();
       });
     });
   }
@@ -206,7 +204,7 @@ export class Cloud {
     this.hosts = hosts;
     this.hostsKnown = true;
     this.operatorFailure = failure;
-    this.tell();
+    announce();
   }
 
   /** Waits until all instances are known. */
@@ -219,16 +217,16 @@ export class Cloud {
 
   /** Asks for some again. What is gone is in no answer. */
   async some(ids: readonly string[]): Promise<void> {
-    const found = await Promise.all(this.regions.map(async (region) => {
-      const page = await ec2(region, "DescribeInstances", { "Filter.1.Name": "instance-id", "Filter.1.Value": ids });
+    const found = await this.inAllRegions(async (region) => {
+      const page = await ec2(region, "DescribeInstances", filtered({ "instance-id": ids }));
       return page.list("reservationSet").flatMap((r) => r.list("instancesSet").map((i) => instanceOf(i, region)));
-    }));
+    });
     const next = new Map(this.instances);
     for (const id of ids) next.delete(id);
-    for (const i of found.flat()) next.set(i.id, i);
+    for (const i of found) next.set(i.id, i);
     this.instances = next;
     this.changed = new Set(ids);
-    this.tell();
+    announce();
   }
 
   /** Ends the stream while nobody sees the page. A browser opens six connections to a server, and without TLS
@@ -251,11 +249,11 @@ export class Cloud {
       this.heard = new Date();
       if (before) void this.all(); // what happened meanwhile was not told
       before = true;
-      this.tell();
+      announce();
     };
     stream.onerror = () => {
       this.live = false;
-      this.tell();
+      announce();
       if (stream.readyState === EventSource.CLOSED) setTimeout(() => this.session !== null && this.stream === stream && this.follow(), before ? 2000 : 30_000); // one that never began is refused, as a rule
     };
     stream.onmessage = (event: MessageEvent<string>) => {
@@ -264,7 +262,7 @@ export class Cloud {
       if (news.rest === true) this.rest++;
       const again = news.many === true || news.instances !== undefined && this.failure !== null;
       const ask = again ? this.all() : news.instances !== undefined ? this.some(news.instances).catch((e: unknown) => this.fail(e)) : Promise.resolve();
-      void ask.then(() => (news.rest === true ? this.operator() : undefined)).catch(() => {}).then(() => this.tell());
+      void ask.then(() => (news.rest === true ? this.operator() : undefined)).catch(() => {}).then(announce);
     };
     this.stream = stream;
   }
@@ -285,7 +283,7 @@ addEventListener("pageshow", () => cloud.back());
 /** Draws a component again whenever something is new. */
 export function useCloud(): Cloud {
   const [, again] = useReducer((n: number, _: void) => n + 1, 0);
-  useEffect(() => cloud.watch(() => again()), []);
+  useChanges();
   useEffect(() => { // ages grow
     const timer = setInterval(() => again(), 20_000);
     return () => clearInterval(timer);
@@ -295,12 +293,11 @@ export function useCloud(): Cloud {
 
 /** Every word has to be somewhere in the instance. */
 export function matching(list: readonly Instance[], text: string): readonly Instance[] {
-  const wanted = text.toLowerCase().split(/\s+/).filter((w) => w !== "");
-  if (wanted.length === 0) return list;
-  const hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
+  if (text.trim() === "") return list;
+  const has = hasWords(text), hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
   return list.filter((i) => {
-    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.ipv6} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`.toLowerCase();
-    return wanted.every((w) => all.includes(w));
+    const all = `${hosts.get(cloud.hostOf.get(i.id) ?? "") ?? ""} ${i.name} ${i.id} ${i.address} ${i.ipv6} ${i.publicAddress} ${states[i.state]} ${i.zone} ${i.type} ${i.image} ${i.vpc} ${i.subnet} ${Object.entries(i.tags).map(([k, v]) => `${k}=${v}`).join(" ")}`;
+    return has(all);
   });
 }
 

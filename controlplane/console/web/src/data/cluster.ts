@@ -1,28 +1,16 @@
 /** The servers that keep the state, asked each second while somebody looks. */
-import { useEffect, useState } from "preact/hooks";
 import { hasCode, json } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { useLoaded } from "./hooks.ts";
 import type { Cluster } from "./types.gen.ts";
 
-const second = 1000;
+/** It is "alone" if there is one server, "lost" while this server hears from too few, and null if it is unknown. */
+export type ClusterState = Cluster | "alone" | "lost" | null;
 
-/** The cluster; "alone" where there is one server, "lost" while this one hears from too few. */
-export function useCluster(): Cluster | "alone" | "lost" | null {
-  const [state, set] = useState<Cluster | "alone" | "lost" | null>(null);
-  useEffect(() => {
-    if (cloud.session?.operator !== true) return;
-    let timer = 0, left = false;
-    const ask = async (): Promise<void> => {
-      const got = await (document.hidden ? Promise.resolve(null) : json<Cluster>("operator/cluster")).catch((e: unknown) => (hasCode(e, "NotInCluster") ? "alone" as const : "lost" as const));
-      if (left) return;
-      if (got !== null) set(got);
-      if (got !== "alone") timer = setTimeout(() => void ask(), second);
-    };
-    void ask();
-    return () => {
-      left = true;
-      clearTimeout(timer);
-    };
-  }, []);
-  return state;
+async function load(): Promise<ClusterState> {
+  if (cloud.session?.operator !== true) return null;
+  return json<Cluster>("operator/cluster").catch((e: unknown) => (hasCode(e, "NotInCluster") ? "alone" : "lost"));
 }
+
+export const useCluster = (): ClusterState =>
+  useLoaded(load, [], { pause: (state) => (state === "alone" || state === null ? null : 1000) })[0] ?? null;

@@ -1,26 +1,18 @@
 /** Run Command, documents, associations and sessions of Systems Manager. */
-import { target } from "./api.ts";
+import { jsonPages, target } from "./api.ts";
 
 export const ssm = <T>(region: string, action: string, body: object): Promise<T> => target<T>(region, "ssm", `AmazonSSM.${action}`, body);
 
 /** Returns a list from the pages of an action, until it has `enough` items. */
-export async function listed<T>(region: string, action: string, member: string, body: object = {}, enough = Infinity): Promise<T[]> {
-  const all: T[] = [];
-  let NextToken: unknown;
-  do {
-    const page: Record<string, unknown> = await ssm(region, action, { ...body, NextToken });
-    all.push(...(page[member] as T[]));
-    NextToken = page["NextToken"];
-  } while (NextToken !== undefined && all.length < enough);
-  return all;
-}
+export const listed = <T>(region: string, action: string, member: string, body: object = {}, enough = Infinity): Promise<T[]> =>
+  jsonPages((more) => ssm(region, action, { ...body, ...more }), member, "NextToken", enough);
 
 /** Times are in seconds since 1970. */
 export const dateOf = (seconds?: number): Date | null => (seconds === undefined ? null : new Date(seconds * 1000));
 
 type Texts<Name extends string> = Readonly<Record<Name, string>>;
 
-export type ManagedInstance = Texts<"InstanceId" | "PingStatus" | "PlatformName" | "PlatformVersion">;
+type ManagedInstance = Texts<"InstanceId" | "PingStatus" | "PlatformName" | "PlatformVersion">;
 export type Compliance = Texts<"ResourceId"> & { readonly NonCompliantSummary: { readonly NonCompliantCount: number } };
 export type Patch = Texts<"Title" | "State">;
 export type Package = Texts<"Name" | "Version" | "Architecture">;

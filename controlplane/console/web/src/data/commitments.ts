@@ -1,6 +1,6 @@
 /** Reserved Instances and Savings Plans, as the public API shows them. */
 import { priceWords as w } from "../words/prices.ts";
-import { ec2, send, target, type Node } from "./api.ts";
+import { ec2, postBody, target, type Node } from "./api.ts";
 import { cloud } from "./cloud.ts";
 
 export interface Offering {
@@ -12,12 +12,10 @@ export interface Offering {
   readonly fixedPrice?: number;
 }
 
-export interface Purchase extends Offering { readonly count: number; readonly state: string; readonly end: string }
+interface Purchase extends Offering { readonly count: number; readonly state: string; readonly end: string }
 
-export async function savingsPlans<T>(region: string, action: string, body: object): Promise<T> {
-  const answer = await send(`api/${region}/savingsplans/${action}`, { method: "POST", body: JSON.stringify(body), headers: { "Content-Type": "application/json" } });
-  return (await answer.json()) as T;
-}
+export const savingsPlans = <T>(region: string, action: string, body: object): Promise<T> =>
+  postBody(`api/${region}/savingsplans/${action}`, JSON.stringify(body), { "Content-Type": "application/json" });
 
 function reserved(region: string, n: Node, id: string): Offering {
   const fixedPrice = Number(n.text("fixedPrice")), hourly = Number(n.list("recurringCharges")[0]?.text("amount") ?? 0);
@@ -50,7 +48,7 @@ export async function purchases(region: string): Promise<Purchase[]> {
   }))];
 }
 
-export type Use = Readonly<Record<"name" | "coverage" | "utilization" | "savings", string>>;
+type Use = Readonly<Record<"name" | "coverage" | "utilization" | "savings", string>>;
 
 /** Returns this month's figures for both purchase options. */
 export async function monthlyUse(region: string): Promise<Use[]> {

@@ -1,6 +1,6 @@
 /** Cost reports. They come from Cost Explorer, except that the operator's come from the route that also knows classes. */
 import { csv } from "../parts/sheet.tsx";
-import { json, send, target } from "./api.ts";
+import { json, jsonPages, send, target } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import type { UsageReport } from "./types.gen.ts";
 
@@ -64,13 +64,10 @@ export interface Amount { readonly Amount: string; readonly Unit: string }
 interface Metrics { readonly UnblendedCost: Amount; readonly UsageQuantity: Amount }
 interface Result { readonly TimePeriod: { Start: string }; readonly Total: Partial<Metrics>; readonly Groups: readonly { Keys: [string]; Metrics: Metrics }[] }
 
-async function results(q: Query, NextPageToken?: string): Promise<Result[]> {
-  const page = await costExplorer<{ ResultsByTime: Result[]; NextPageToken?: string }>("GetCostAndUsage", {
-    TimePeriod: { Start: q.start, End: q.end }, Granularity: granularityOf(q), Metrics: ["UnblendedCost", "UsageQuantity"],
-    GroupBy: [groupOf(q.by)], NextPageToken,
-  });
-  return page.NextPageToken === undefined ? page.ResultsByTime : [...page.ResultsByTime, ...(await results(q, page.NextPageToken))];
-}
+const results = (q: Query): Promise<Result[]> => jsonPages((more) => costExplorer("GetCostAndUsage", {
+  TimePeriod: { Start: q.start, End: q.end }, Granularity: granularityOf(q), Metrics: ["UnblendedCost", "UsageQuantity"],
+  GroupBy: [groupOf(q.by)], ...more,
+}), "ResultsByTime", "NextPageToken");
 
 /** Returns the forecast for the current month, or nothing if the user may not see it. */
 export const monthForecast = (): Promise<Amount | undefined> => costExplorer<{ Total: Amount }>("GetCostForecast", {

@@ -2,7 +2,7 @@
 import { json, target } from "./api.ts";
 import type { CourseProgress } from "./types.gen.ts";
 
-export interface Summary {
+interface Summary {
   readonly ExerciseId: string;
   readonly Title: string;
   readonly Summary: string;
@@ -21,7 +21,7 @@ export interface Step {
   readonly CompletedAt?: number;
 }
 
-export interface Exercise {
+interface Exercise {
   readonly Title: string;
   readonly Introduction: readonly Block[];
   readonly Steps: readonly Step[];

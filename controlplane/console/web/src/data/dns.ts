@@ -4,8 +4,6 @@ import { rest, type Node } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { element, type Members } from "./xml-request.ts";
 
-export type { Members };
-
 const call = (method: string, path: string, body = ""): Promise<Node> => rest(cloud.firstRegion, "route53", method, `2013-04-01/${path}`, body);
 export const get = (path: string): Promise<Node> => call("GET", path);
 export const remove = (path: string): Promise<Node> => call("DELETE", path);
@@ -47,7 +45,7 @@ export function policyOf(record: Node): keyof typeof w.record.policies {
 }
 
 /** A listed record set as a DELETE must repeat it. */
-export function membersOf(record: Node): Members {
+function membersOf(record: Node): Members {
   const pick = (from: Node, ...names: readonly string[]): Members => Object.fromEntries(names.map((name) => [name, from.text(name) || undefined]));
   const data = record.text("AliasTarget", "DNSName") === ""
     ? { ResourceRecords: { ResourceRecord: valuesOf(record).map((Value) => ({ Value })) } }

@@ -1,6 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { useCloud } from "./cloud.ts";
 
+/** Joins the lists that could be loaded. */
+export const succeeded = async <T>(lists: readonly Promise<readonly T[]>[]): Promise<T[]> =>
+  (await Promise.allSettled(lists)).flatMap((list) => (list.status === "fulfilled" ? list.value : []));
+
 /** Asks for something in all regions, again after a change and at most every two seconds. */
 export function useEverywhere<T>(ask: (region: string) => readonly Promise<readonly T[]>[]): readonly T[] {
   const c = useCloud();
@@ -9,9 +13,9 @@ export function useEverywhere<T>(ask: (region: string) => readonly Promise<reado
   useEffect(() => {
     let current = true, timer = 0;
     const [rest, instances] = [c.rest, c.instances];
-    void Promise.allSettled(c.regions.flatMap(ask)).then((got) => {
+    void succeeded(c.regions.flatMap(ask)).then((got) => {
       if (!current) return;
-      set(got.flatMap((g) => (g.status === "fulfilled" ? g.value : [])));
+      set(got);
       timer = setInterval(() => (c.rest !== rest || c.instances !== instances) && next(round + 1), 2000);
     });
     return () => {

@@ -1,12 +1,13 @@
 /** Calls of the Fault Injection Service. */
 import type { Work } from "../parts/form.ts";
 import { experimentWords as w } from "../words/experiments.ts";
-import { done, ignoring, send } from "./api.ts";
+import { done, ignoring, jsonPages, postBody } from "./api.ts";
+import { randomHex } from "./encoding.ts";
 import { callIAM, policyDocument } from "./iam.ts";
 
 export interface State { readonly status: string; readonly reason?: string }
 
-export interface Action {
+interface Action {
   readonly actionId: string;
   readonly parameters?: Readonly<Record<string, string>>;
   readonly targets?: Readonly<Record<string, string>>;
@@ -19,7 +20,7 @@ export interface TemplateSummary {
   readonly tags?: Readonly<Record<string, string>>;
 }
 
-export interface Template extends TemplateSummary { readonly actions: Readonly<Record<string, Action>> }
+interface Template extends TemplateSummary { readonly actions: Readonly<Record<string, Action>> }
 
 export interface ExperimentSummary {
   readonly id: string;
@@ -38,24 +39,15 @@ export interface Experiment extends ExperimentSummary {
 
 export interface ResolvedTarget { readonly targetName: string; readonly targetInformation: { readonly arn: string } }
 
-export async function fis<T>(region: string, method: string, path: string, body?: object): Promise<T> {
-  const headers = { "Content-Type": "application/json", "X-Mica-Method": method };
-  const answer = await send(`api/${region}/fis/${path}`, { method: "POST", headers, body: body === undefined ? "" : JSON.stringify(body) });
-  return (await answer.json()) as T;
-}
+export const fis = <T>(region: string, method: string, path: string, body?: object): Promise<T> =>
+  postBody(`api/${region}/fis/${path}`, body === undefined ? "" : JSON.stringify(body), { "Content-Type": "application/json", "X-Mica-Method": method });
 
 /** Returns all pages of a list. The last part of the path is also the name of the response's member. */
 export async function listAll<T>(region: string, path: string): Promise<T[]> {
-  const all: T[] = [];
-  for (let query = ""; ; ) {
-    const page = await fis<Record<string, unknown>>(region, "GET", path + query), token = page["nextToken"];
-    all.push(...(page[path.slice(path.lastIndexOf("/") + 1)] as T[]));
-    if (typeof token !== "string") return all;
-    query = `?nextToken=${encodeURIComponent(token)}`;
-  }
+  const ask = ({ nextToken }: { nextToken?: string }): Promise<unknown> =>
+    fis(region, "GET", nextToken === undefined ? path : `${path}?nextToken=${encodeURIComponent(nextToken)}`);
+  return jsonPages(ask, path.slice(path.lastIndexOf("/") + 1), "nextToken");
 }
-
-const clientToken = (): string => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
 export const nameOf = (t: TemplateSummary): string => t.tags?.["Name"] || t.id;
 
@@ -63,13 +55,13 @@ export const getTemplate = async (region: string, id: string): Promise<Template>
   (await fis<{ experimentTemplate: Template }>(region, "GET", `experimentTemplates/${id}`)).experimentTemplate;
 
 export const saveTemplate = (region: string, template: object): Promise<unknown> =>
-  fis(region, "POST", "experimentTemplates", { ...template, clientToken: clientToken() });
+  fis(region, "POST", "experimentTemplates", { ...template, clientToken: randomHex(16) });
 
 export const pageOf = (region: string, id: string): string => `/experiments/${region}?id=${id}`;
 
 /** Starts an experiment, and returns the path of its page. */
 export async function startExperiment(region: string, template: string, preview: boolean): Promise<string> {
-  const request = { clientToken: clientToken(), experimentTemplateId: template, experimentOptions: { actionsMode: preview ? "skip-all" : "run-all" } };
+  const request = { clientToken: randomHex(16), experimentTemplateId: template, experimentOptions: { actionsMode: preview ? "skip-all" : "run-all" } };
   const { experiment } = await fis<{ experiment: Experiment }>(region, "POST", "experiments", request);
   done({ command: `mica experiment start ${template} --region ${region}${preview ? " --preview" : ""}` });
   return pageOf(region, experiment.id);

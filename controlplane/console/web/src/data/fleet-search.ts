@@ -1,6 +1,6 @@
 /** Search in the instances of all accounts. */
 import { cloud, stateOf, type State } from "./cloud.ts";
-import { states } from "../words.ts";
+import { hasWords, states } from "../words.ts";
 import type { FleetInstance } from "./types.gen.ts";
 
 export const fleetState = (i: FleetInstance): State => stateOf(i.State, i.Code ?? "");
@@ -10,12 +10,10 @@ export const accountName = (id: string): string => cloud.fleet.Accounts[id] || i
 
 /** Returns the instances that have every word in their name, ID, account, host, type, state or addresses. */
 export function searchFleet(list: readonly FleetInstance[], text: string): FleetInstance[] {
-  const wanted = text.toLowerCase().split(/\s+/).filter((word) => word !== "");
-  if (wanted.length === 0) return [...list];
-  const hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
+  if (text.trim() === "") return [...list];
+  const has = hasWords(text), hosts = new Map(cloud.hosts.map((h) => [h.ID, h.Name]));
   return list.filter((i) => {
     const parts = [i.Name, i.ID, i.Account, accountName(i.Account), hosts.get(i.Host), i.Type, states[fleetState(i)], i.PrivateIP, i.PublicIP];
-    const all = parts.join(" ").toLowerCase();
-    return wanted.every((word) => all.includes(word));
+    return has(parts.join(" "));
   });
 }

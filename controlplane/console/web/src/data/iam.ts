@@ -19,7 +19,7 @@ export const named = (p: Principal): Params => ({ [`${p.kind}Name`]: p.name });
 export const pageOf = (p: Principal): string => `/access/${p.kind.toLowerCase()}s/${encodeURIComponent(p.name)}`;
 
 /** Decodes a policy document from an answer, and indents it. */
-export const documentOf = (encoded: string): string => JSON.stringify(JSON.parse(decodeURIComponent(encoded)), null, 2);
+const documentOf = (encoded: string): string => JSON.stringify(JSON.parse(decodeURIComponent(encoded)), null, 2);
 
 export const policyDocument = (...statements: readonly object[]): string => JSON.stringify({ Version: "2012-10-17", Statement: statements }, null, 2);
 

@@ -1,7 +1,7 @@
 /** Images, and the tasks that import them. The tags of ImportImage are described in docs/how-to/images.md. */
 import { natural } from "../words.ts";
 import { imageWords } from "../words/images.ts";
-import { ec2, json, pages, type Node, type Params } from "./api.ts";
+import { ec2, ec2Pages, json, tagged, type Node } from "./api.ts";
 
 /** Leaves out the images that only hold an instance's snapshot. */
 export const listImages = async (region: string): Promise<Node[]> =>
@@ -30,12 +30,8 @@ export const loadCatalog = (): Promise<CatalogEntry[]> => json("catalog");
 
 /** Calls ImportImage with the tags that have a value. */
 export function importImage(region: string, arch: string, tags: Readonly<Record<string, string>>, url?: string, platform = ""): Promise<Node> {
-  const params: Params = { Architecture: arch, Platform: platform || undefined, "DiskContainer.1.Url": url, "TagSpecification.1.ResourceType": "import-image-task" };
-  Object.entries(tags).filter(([, value]) => value !== "").forEach(([key, value], n) => {
-    params[`TagSpecification.1.Tag.${n + 1}.Key`] = key;
-    params[`TagSpecification.1.Tag.${n + 1}.Value`] = value;
-  });
-  return ec2(region, "ImportImage", params);
+  const params = { Architecture: arch, Platform: platform || undefined, "DiskContainer.1.Url": url };
+  return ec2(region, "ImportImage", { ...params, ...tagged("import-image-task", tags) });
 }
 
 /** An import that is running, or that has failed. */
@@ -53,7 +49,7 @@ const dismissed = "mica:dismissed";
 
 /** Leaves out tasks that completed, were dismissed, or were cancelled without a reason. */
 export async function listImports(region: string): Promise<ImportTask[]> {
-  const all = await pages((more) => ec2(region, "DescribeImportImageTasks", more), "importImageTaskSet", "NextToken", "nextToken");
+  const all = await ec2Pages(region, "DescribeImportImageTasks", "importImageTaskSet");
   return all.flatMap((task) => {
     const id = task.text("importTaskId"), tags = task.tags(), active = task.text("status") === "active";
     const message = task.text("statusMessage").replace(/^(Client|Server)Error: /, "").replace(/^Disk validation failed \[(.*)\]$/s, "$1");

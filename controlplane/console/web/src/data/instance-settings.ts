@@ -2,19 +2,18 @@
 import type { Work } from "../parts/form.ts";
 import { states } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
-import { done, ec2, hasCode, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
+import { done, ec2, filtered, hasCode, iam, messageOf, pages, sleep, type Node, type Params } from "./api.ts";
 import { cloud, type Instance, type State } from "./cloud.ts";
+import { fromBase64 } from "./encoding.ts";
 
 const w = settingWords.restart;
-
-export const base64 = (text: string): string => btoa(Array.from(new TextEncoder().encode(text), (b) => String.fromCharCode(b)).join(""));
 
 /** Returns an instance as the API describes it, with the members that `Instance` lacks. */
 export async function describeInstance(i: Instance): Promise<Node> {
   return (await ec2(i.region, "DescribeInstances", { InstanceId: [i.id] })).at("reservationSet", "item", "instancesSet", "item");
 }
 
-export interface UserData {
+interface UserData {
   readonly encoded: string;
   readonly bytes: number;
   /** Null if the data is not UTF-8 text, such as gzip. */
@@ -23,7 +22,7 @@ export interface UserData {
 
 export async function userDataOf(i: Instance): Promise<UserData> {
   const encoded = (await ec2(i.region, "DescribeInstanceAttribute", { InstanceId: i.id, Attribute: "userData" })).text("userData", "value");
-  const raw = Uint8Array.from(atob(encoded), (ch) => ch.charCodeAt(0));
+  const raw = fromBase64(encoded);
   try {
     return { encoded, bytes: raw.length, text: new TextDecoder("utf-8", { fatal: true }).decode(raw) };
   } catch {
@@ -44,7 +43,7 @@ export const profileIn = (n: Node): string => n.text("iamInstanceProfile", "arn"
 
 /** Gives an instance a profile, or removes its profile if `name` is empty. */
 export async function setProfile(i: Instance, name: string): Promise<void> {
-  const found = await ec2(i.region, "DescribeIamInstanceProfileAssociations", { "Filter.1.Name": "instance-id", "Filter.1.Value": [i.id] });
+  const found = await ec2(i.region, "DescribeIamInstanceProfileAssociations", filtered({ "instance-id": i.id }));
   const current = found.at("iamInstanceProfileAssociationSet", "item"), AssociationId = current.text("associationId");
   if (profileIn(current) === name) return;
   if (name === "") await ec2(i.region, "DisassociateIamInstanceProfile", { AssociationId });

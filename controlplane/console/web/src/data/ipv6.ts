@@ -4,7 +4,7 @@ import { ec2, type Node } from "./api.ts";
 import { describe, type Resource } from "./resources.ts";
 
 /** The IPv6 CIDR block associations of a VPC or a subnet. */
-export const ipv6Associations = (n: Node): Node[] => n.list("ipv6CidrBlockAssociationSet");
+const ipv6Associations = (n: Node): Node[] => n.list("ipv6CidrBlockAssociationSet");
 
 export const ipv6BlocksOf = (n: Node): string[] => ipv6Associations(n).map((a) => a.text("ipv6CidrBlock"));
 
@@ -46,12 +46,3 @@ export async function setSubnetIPv6({ region, id, node }: Resource, on: boolean)
 /** Whether a VPC has an IPv6 block. A user who may not list VPCs is not told that it has none. */
 export const isDualStack = (region: string, vpc: string): Promise<boolean> =>
   describe(region, "vpc", { "vpc-id": vpc }).then((all) => all.some((v) => ipv6BlocksOf(v.node).length > 0), () => true);
-
-/** Adds an inbound rule for an IPv6 source to a security group. */
-export function allowIPv6(region: string, group: string, p: { protocol: string; from: number; to: number }, source: string): Promise<Node> {
-  const rule = "IpPermissions.1.";
-  return ec2(region, "AuthorizeSecurityGroupIngress", {
-    GroupId: group, [`${rule}IpProtocol`]: p.protocol === "icmp" ? "icmpv6" : p.protocol, [`${rule}FromPort`]: p.from, [`${rule}ToPort`]: p.to,
-    [`${rule}Ipv6Ranges.1.CidrIpv6`]: source,
-  });
-}

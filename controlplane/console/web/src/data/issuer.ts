@@ -1,18 +1,18 @@
 /** Signing in where an OpenID Connect issuer vouches for people. It sends them back here with a token, in the part of the address that stays in the browser. */
 import { json } from "./api.ts";
 import { words } from "../words.ts";
+import { fromBase64, randomHex } from "./encoding.ts";
 import type { Session } from "./types.gen.ts";
 
 /** What was asked for, until the issuer sends the browser back. */
 interface Asked { readonly state: string; readonly nonce: string; readonly Account: string; readonly Role: string }
 
 const key = "issuer";
-const random = (): string => [...crypto.getRandomValues(new Uint8Array(16))].map((b) => b.toString(16).padStart(2, "0")).join("");
 
 /** Leaves for the issuer. */
 export async function leaveFor(Account: string, Role: string): Promise<void> {
   const to = await json<{ at: string; client: string }>(`issuer?${new URLSearchParams({ account: Account, role: Role })}`);
-  const asked: Asked = { state: random(), nonce: random(), Account, Role };
+  const asked: Asked = { state: randomHex(16), nonce: randomHex(16), Account, Role };
   sessionStorage.setItem(key, JSON.stringify(asked));
   const url = new URL(to.at);
   for (const [k, v] of Object.entries({ response_type: "id_token", response_mode: "fragment", scope: "openid email", client_id: to.client, redirect_uri: `${location.origin}/`, state: asked.state, nonce: asked.nonce })) url.searchParams.set(k, v);
@@ -23,8 +23,7 @@ interface Claims { readonly nonce?: string; readonly email?: string; readonly su
 
 /** What a token says. The server checks who signed it. */
 function claimsOf(token: string): Claims {
-  const part = (token.split(".")[1] ?? "").replace(/-/g, "+").replace(/_/g, "/");
-  return JSON.parse(new TextDecoder().decode(Uint8Array.from(atob(part), (c) => c.charCodeAt(0)))) as Claims;
+  return JSON.parse(new TextDecoder().decode(fromBase64(token.split(".")[1] ?? ""))) as Claims;
 }
 
 /** Signs in with what the issuer sent; null if the browser does not come from one. */

@@ -1,4 +1,5 @@
 /** SSH keys made here: the private half is in a file that the browser saves, and never leaves it otherwise. */
+import { fromBase64, toBase64 } from "./encoding.ts";
 
 const text = new TextEncoder();
 const join = (...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> => {
@@ -16,10 +17,8 @@ const field = (b: Uint8Array | string): Uint8Array => {
   const bytes = typeof b === "string" ? text.encode(b) : b;
   return join(number(bytes.length), bytes);
 };
-const base64 = (b: Uint8Array): string => btoa(String.fromCharCode(...b));
-const fromURL = (s: string): Uint8Array => Uint8Array.from(atob(s.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
 
-export interface KeyPair {
+interface KeyPair {
   readonly publicLine: string;
   readonly privateFile: string;
 }
@@ -34,7 +33,7 @@ export const canMakeKeys = (): boolean => window.isSecureContext;
 export async function makeKey(comment: string): Promise<KeyPair> {
   const made = (await crypto.subtle.generateKey("Ed25519", true, ["sign", "verify"])) as CryptoKeyPair;
   const { x, d } = await crypto.subtle.exportKey("jwk", made.privateKey);
-  const open = fromURL(x ?? ""), secret = fromURL(d ?? "");
+  const open = fromBase64(x ?? ""), secret = fromBase64(d ?? "");
   const kind = "ssh-ed25519", blob = join(field(kind), field(open));
   const check = crypto.getRandomValues(new Uint8Array(4));
   let inner = join(check, check, field(kind), field(open), field(join(secret, open)), field(comment));
@@ -42,8 +41,8 @@ export async function makeKey(comment: string): Promise<KeyPair> {
   inner = join(inner, Uint8Array.from({ length: rest }, (_, n) => n + 1));
   const whole = join(text.encode("openssh-key-v1\0"), field("none"), field("none"), field(""), number(1), field(blob), field(inner));
   return {
-    publicLine: `${kind} ${base64(blob)} ${comment}`,
-    privateFile: `-----BEGIN OPENSSH PRIVATE KEY-----\n${base64(whole).replace(/.{70}/g, "$&\n").trimEnd()}\n-----END OPENSSH PRIVATE KEY-----\n`,
+    publicLine: `${kind} ${toBase64(blob)} ${comment}`,
+    privateFile: `-----BEGIN OPENSSH PRIVATE KEY-----\n${toBase64(whole).replace(/.{70}/g, "$&\n").trimEnd()}\n-----END OPENSSH PRIVATE KEY-----\n`,
   };
 }
 

@@ -2,7 +2,7 @@
 import manual from "../../../../../docs/lab.md";
 
 export type Block = { readonly kind: "text" | "command" | "output"; readonly text: string };
-export interface Lesson { readonly id: string; readonly title: string; readonly blocks: readonly Block[] }
+interface Lesson { readonly id: string; readonly title: string; readonly blocks: readonly Block[] }
 
 const command = /^(mica|aws|curl|alias|cat|ssh) /;
 

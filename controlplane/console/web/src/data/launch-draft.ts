@@ -1,7 +1,7 @@
 /** What is entered in the launch form, and where its first values come from. */
 import { settingWords } from "../words/instance-settings.ts";
 import { launchWords as w } from "../words/launch.ts";
-import { ec2, messageOf } from "./api.ts";
+import { ec2, filtered, messageOf } from "./api.ts";
 import { autoStopOf, noAutoStop, type AutoStop } from "./auto-stop.ts";
 import { cloud, type Instance } from "./cloud.ts";
 import { groupDescription } from "./groups.ts";
@@ -59,7 +59,7 @@ export async function startIn(region: string, wanted = ""): Promise<Start> {
 
 /** Starts in the region that has an image. */
 async function startWithImage(regions: readonly string[], id: string): Promise<Start> {
-  const found = await Promise.all(regions.map((r) => ec2(r, "DescribeImages", { "Filter.1.Name": "image-id", "Filter.1.Value": [id] })));
+  const found = await Promise.all(regions.map((r) => ec2(r, "DescribeImages", filtered({ "image-id": id }))));
   return startIn(regions[found.findIndex((n) => n.list("imagesSet").length > 0)] ?? regions[0] ?? "", id);
 }
 

@@ -8,7 +8,7 @@ import { grantedLANs, type LAN } from "./lans.ts";
 import type { Ports } from "./ports.ts";
 import { listSizes, type Needs, type Size } from "./sizes.ts";
 
-export interface Image extends Needs {
+interface Image extends Needs {
   readonly id: string;
   readonly name: string;
   readonly description: string;
@@ -36,7 +36,7 @@ export interface Subnet {
 }
 
 /** An inbound rule. `source` is an IPv4 range, or the ID of a security group or prefix list. */
-export interface Inbound extends Ports { readonly source: string }
+interface Inbound extends Ports { readonly source: string }
 
 export interface Group {
   readonly id: string;

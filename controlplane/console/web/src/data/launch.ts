@@ -1,14 +1,14 @@
 /** Turns the launch form's draft into a request, and sends it. */
 import { lanWords } from "../words/lans.ts";
 import { launchWords as w } from "../words/launch.ts";
-import { about, ec2, ec2Version, form, recipe, type Params } from "./api.ts";
+import { ec2, ec2Version, form, postBody, recipe, tagged, type Params } from "./api.ts";
 import { autoStopTags } from "./auto-stop.ts";
 import { cloud } from "./cloud.ts";
 import { devicesTag } from "./devices.ts";
+import { randomHex, toBase64 } from "./encoding.ts";
 import { groupDescription } from "./groups.ts";
-import { base64 } from "./instance-settings.ts";
 import { pastedSuffix } from "./key.ts";
-import { createKeyPair, createRSAKeyPair, importKeyPair } from "./keypairs.ts";
+import { createKeyPair, importKeyPair } from "./keypairs.ts";
 import { deviceIndex, lanInterfaces, type LANOrder } from "./lans.ts";
 import { newKey, pastedKey, type Draft } from "./launch-draft.ts";
 import { anywhere, type Offer, type Subnet } from "./launch-offer.ts";
@@ -17,8 +17,6 @@ import { parsePorts, portSpec, sshPort } from "./ports.ts";
 import { sizeFor, type Needs, type Size } from "./sizes.ts";
 import { tagsOf, type Order } from "./tools.ts";
 import type { Launched, Recipes } from "./types.gen.ts";
-
-const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((b) => b.toString(16).padStart(2, "0")).join("");
 
 /** Adds a number to a name that is taken. */
 function unused(name: string, taken: readonly string[]): string {
@@ -72,20 +70,19 @@ export function resolve(d: Draft, offer: Offer, suffix: string): Resolved {
 
 /** The parameters of RunInstances, without the new security group. */
 export function paramsOf(o: Order): Params {
-  const tags = tagsOf(o).flatMap(([key, value], n) => [[`TagSpecification.1.Tag.${n + 1}.Key`, key], [`TagSpecification.1.Tag.${n + 1}.Value`, value]]);
   return {
     ImageId: o.image, InstanceType: o.type, MinCount: o.count, MaxCount: o.count, Ipv6AddressCount: o.ipv6Count ?? undefined,
     ...(o.lan === null ? { SecurityGroupId: o.groups, SubnetId: o.subnet || undefined } : lanInterfaces(o.lan, o.subnet, o.groups)),
-    KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: base64(o.data) || undefined,
+    KeyName: o.key || undefined, "IamInstanceProfile.Name": o.profile || undefined, UserData: toBase64(o.data) || undefined,
     ...(o.root.size === 0 ? {} : { "BlockDeviceMapping.1.DeviceName": o.root.device, "BlockDeviceMapping.1.Ebs.VolumeSize": o.root.size }),
-    ...(tags.length === 0 ? {} : { "TagSpecification.1.ResourceType": "instance", ...Object.fromEntries(tags) }),
+    ...tagged("instance", Object.fromEntries(tagsOf(o))),
   };
 }
 
 /** Creates the key pair that a draft asks for. The private half of a new key is saved as a file. */
 export function addKey({ region, images }: Offer, name: string, d: Draft): Promise<void> {
   if (d.key === pastedKey) return importKeyPair(region, name, d.publicKey);
-  return images.some((i) => i.id === d.image && i.windows) ? createRSAKeyPair(region, name) : createKeyPair(region, name);
+  return createKeyPair(region, name, images.some((i) => i.id === d.image && i.windows) ? "rsa" : "ed25519");
 }
 
 /** Sends one form's launch. A failed attempt may have launched, so a retry with the same settings sends the same request. */
@@ -102,7 +99,7 @@ export class Launcher {
   async withPassword(o: Order, password: string): Promise<Order> {
     if (password === "") return o;
     const body = new URLSearchParams({ UserData: o.data, Password: password });
-    if (this.hashed?.input !== String(body)) this.hashed = { input: String(body), data: await about<string>("user-data/password", body) };
+    if (this.hashed?.input !== String(body)) this.hashed = { input: String(body), data: await postBody<string>("user-data/password", body) };
     return { ...o, data: this.hashed.data };
   }
 

@@ -1,13 +1,14 @@
 /** A packet's way, by EC2's reachability analysis. */
-import { asOneAction, done, ec2, quoted, sleep, type Node } from "./api.ts";
+import { asOneAction, done, ec2, filtered, quoted, sleep, type Node } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
-import { allowIPv6 } from "./ipv6.ts";
+import { randomHex } from "./encoding.ts";
 import { groupToOpen } from "./groups.ts";
 import { words } from "../words.ts";
+import { permission } from "./security-groups.ts";
 
 const w = words.reach;
 
-export interface Hop { readonly what: string; readonly why: string }
+interface Hop { readonly what: string; readonly why: string }
 export interface Way {
   readonly found: boolean;
   readonly hops: readonly Hop[];
@@ -45,7 +46,7 @@ function hopOf(h: Node, first: boolean, called: (id: string) => string): Hop {
 }
 
 /** A packet to test. `source` and `destination` are IDs, and `port` is empty for ICMP. */
-export interface Probe { readonly region: string; readonly source: string; readonly destination: string; readonly protocol: string; readonly port: string }
+interface Probe { readonly region: string; readonly source: string; readonly destination: string; readonly protocol: string; readonly port: string }
 
 /** The commands that run the same analysis and print its result. */
 function commandFor(p: Probe): string {
@@ -69,8 +70,7 @@ export async function tryPacket(p: Probe, called: (id: string) => string): Promi
 
 /** Runs the analysis, and leaves nothing behind. */
 async function analyze({ region, source, destination, protocol, port }: Probe, called: (id: string) => string): Promise<Way> {
-  const token = crypto.getRandomValues(new Uint32Array(4)).join("-");
-  const path = (await ec2(region, "CreateNetworkInsightsPath", { Source: source, Destination: destination, Protocol: protocol, DestinationPort: port || undefined, ClientToken: token })).text("networkInsightsPath", "networkInsightsPathId");
+  const path = (await ec2(region, "CreateNetworkInsightsPath", { Source: source, Destination: destination, Protocol: protocol, DestinationPort: port || undefined, ClientToken: randomHex(16) })).text("networkInsightsPath", "networkInsightsPathId");
   let analysis = "";
   try {
     let a = (await ec2(region, "StartNetworkInsightsAnalysis", { NetworkInsightsPathId: path, ClientToken: path })).at("networkInsightsAnalysis");
@@ -97,7 +97,7 @@ async function analyze({ region, source, destination, protocol, port }: Probe, c
 
 /** The internet gateway of a VPC: what stands for the internet. */
 export async function gatewayOf(region: string, vpc: string): Promise<string> {
-  const id = (await ec2(region, "DescribeInternetGateways", { "Filter.1.Name": "attachment.vpc-id", "Filter.1.Value": [vpc] })).list("internetGatewaySet")[0]?.text("internetGatewayId") ?? "";
+  const id = (await ec2(region, "DescribeInternetGateways", filtered({ "attachment.vpc-id": vpc }))).list("internetGatewaySet")[0]?.text("internetGatewayId") ?? "";
   if (id === "") throw new Error(w.noGateway);
   return id;
 }
@@ -110,5 +110,6 @@ export function letIn(to: Instance, from: Instance | null, protocol: string, por
     return ec2(to.region, "AuthorizeSecurityGroupIngress", { GroupId, IpProtocol: protocol, FromPort: number, ToPort: number, CidrIp });
   }
   // One end is in an IPv6-only subnet.
-  return allowIPv6(to.region, GroupId, { protocol, from: number, to: number }, from === null ? "::/0" : `${from.ipv6}/128`);
+  const rule = permission(protocol === "icmp" ? "icmpv6" : protocol, [number, number], from === null ? "::/0" : `${from.ipv6}/128`);
+  return ec2(to.region, "AuthorizeSecurityGroupIngress", { GroupId, ...rule });
 }

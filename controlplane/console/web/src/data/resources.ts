@@ -1,7 +1,7 @@
 /** Helpers for EC2's network resources: listing, naming, and deleting what is still being released. */
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
-import { ec2, ignoring, pages, sleep, type Node, type Params } from "./api.ts";
+import { ec2, ec2Pages, filtered, ignoring, sleep, type Filters, type Node, type Params } from "./api.ts";
 
 /** The action, list member and ID member of each kind. */
 const listings = {
@@ -46,14 +46,9 @@ function resourceOf(region: string, kind: Kind, node: Node): Resource {
 }
 
 /** Lists the resources of a kind that match EC2 filters. */
-export async function describe(region: string, kind: Kind, filters: Readonly<Record<string, string | readonly string[]>> = {}): Promise<Resource[]> {
-  const params: Params = {};
-  Object.entries(filters).forEach(([name, value], n) => {
-    params[`Filter.${n + 1}.Name`] = name;
-    params[`Filter.${n + 1}.Value`] = typeof value === "string" ? [value] : value;
-  });
+export async function describe(region: string, kind: Kind, filters: Filters = {}): Promise<Resource[]> {
   const [action, member] = listings[kind];
-  return (await pages((more) => ec2(region, action, { ...params, ...more }), member, "NextToken", "nextToken")).map((n) => resourceOf(region, kind, n));
+  return (await ec2Pages(region, action, member, filtered(filters))).map((n) => resourceOf(region, kind, n));
 }
 
 /** Returns a function from ID to label. A user who may not list one of the kinds gets its IDs. */
@@ -61,17 +56,6 @@ export async function labelsOf(region: string, ...kinds: readonly Kind[]): Promi
   const all = await Promise.all(kinds.map((kind) => describe(region, kind).catch((): Resource[] => [])));
   const labels = new Map(all.flat().map((r) => [r.id, r.label]));
   return (id) => labels.get(id) ?? id;
-}
-
-/** The parameters that tag a new resource. Tags with an empty value are left out. */
-export function tagged(type: string, tags: Readonly<Record<string, string>>): Params {
-  const params: Params = {};
-  Object.entries(tags).filter(([, value]) => value !== "").forEach(([key, value], n) => {
-    params["TagSpecification.1.ResourceType"] = type;
-    params[`TagSpecification.1.Tag.${n + 1}.Key`] = key;
-    params[`TagSpecification.1.Tag.${n + 1}.Value`] = value;
-  });
-  return params;
 }
 
 /** Sets or removes the Name tag, if the name differs. */
@@ -95,8 +79,3 @@ export async function poll(finished: () => Promise<boolean>): Promise<boolean> {
   }
   return false;
 }
-
-/** Four random hex digits, for names that must be unique. */
-export const randomSuffix = (): string => (crypto.getRandomValues(new Uint16Array(1))[0] ?? 0).toString(16).padStart(4, "0");
-
-export const toBase64 = (text: string): string => btoa(Array.from(new TextEncoder().encode(text), (b) => String.fromCharCode(b)).join(""));

@@ -1,32 +1,17 @@
 /** Files that this tab sends to buckets, one after another. An upload continues while another page is open. */
-import { useEffect, useReducer } from "preact/hooks";
 import { bucketWords as w } from "../words/buckets.ts";
-import { failure } from "./api.ts";
 import { cloud } from "./cloud.ts";
 import { s3, s3Path, type Query } from "./s3.ts";
+import { sendFile, uploadList } from "./transfers.ts";
 import { element, type Members } from "./xml-request.ts";
 
 /** The server reads a refused request of this size to its end, so that the browser sees the reason. */
 const partSize = 32 << 20, maxParts = 10_000;
 
-const uploads = new Set<ObjectUpload>();
-const watchers = new Set<() => void>();
-const changed = (): void => watchers.forEach((f) => f());
+const [uploads, changed, useObjectUploads] = uploadList<ObjectUpload>();
+export { useObjectUploads };
+
 let queue = Promise.resolve();
-
-addEventListener("beforeunload", (e) => {
-  if ([...uploads].some((u) => u.failure === null)) e.preventDefault();
-});
-
-export function useObjectUploads(): readonly ObjectUpload[] {
-  const [, redraw] = useReducer((n: number, _: void) => n + 1, 0);
-  useEffect(() => {
-    const f = (): void => redraw();
-    watchers.add(f);
-    return () => void watchers.delete(f);
-  }, []);
-  return [...uploads];
-}
 
 export class ObjectUpload {
   sent = 0;
@@ -70,25 +55,15 @@ export class ObjectUpload {
     }
   }
 
-  /** Returns the ETag. fetch would not report the progress. */
-  private put(data: Blob, query: Query): Promise<string> {
-    return new Promise((resolve, reject) => {
-      const request = (this.request = new XMLHttpRequest()), before = this.sent;
-      const broke = (): void => reject(new Error(w.uploadBroke));
-      if (!uploads.has(this)) return broke();
-      request.upload.onprogress = (e) => {
-        this.sent = before + e.loaded;
-        changed();
-      };
-      request.onerror = request.onabort = broke;
-      request.onload = () => {
-        if (request.status === 200) resolve(request.getResponseHeader("ETag") ?? "");
-        else failure(new Response(request.responseText, request)).then(reject, reject);
-      };
-      request.open("POST", `/console/${s3Path(this.path, query)}`);
-      request.setRequestHeader("X-Mica-Console", "1");
-      request.setRequestHeader("X-Mica-Method", "PUT");
-      request.send(data);
-    });
+  /** Returns the ETag. */
+  private async put(data: Blob, query: Query): Promise<string> {
+    if (!uploads.has(this)) throw new Error(w.uploadBroke);
+    const request = (this.request = new XMLHttpRequest()), before = this.sent;
+    request.upload.onprogress = (e) => {
+      this.sent = before + e.loaded;
+      changed();
+    };
+    await sendFile(request, s3Path(this.path, query), data, w.uploadBroke, "PUT");
+    return request.getResponseHeader("ETag") ?? "";
   }
 }

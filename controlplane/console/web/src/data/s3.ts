@@ -11,7 +11,7 @@ const region = (): string => cloud.firstRegion;
 
 export const s3Path = (Path: string, query: Query): string => `s3/${region()}?${new URLSearchParams({ ...query, Path })}`;
 
-export async function s3Text(method: string, path: string, query: Query = {}, body = "", type = "application/xml"): Promise<string> {
+async function s3Text(method: string, path: string, query: Query = {}, body = "", type = "application/xml"): Promise<string> {
   const answer = await send(s3Path(path, query), { method: "POST", body, headers: { "Content-Type": type, "X-Mica-Method": method } });
   return answer.text();
 }

@@ -1,9 +1,10 @@
 /** Creating and changing Auto Scaling groups. */
 import type { Work } from "../parts/form.ts";
 import { scaling } from "../words/scaling.ts";
-import { autoscaling, ec2, elb, pages, type Node, type Params } from "./api.ts";
+import { autoscaling, ec2, ec2Pages, elb, filtered, pages, tagged, type Node, type Params } from "./api.ts";
 import { admit, listBalancers, sourcesOf } from "./balancers.ts";
-import { describe, randomSuffix, tagged, toBase64 } from "./resources.ts";
+import { randomHex, toBase64 } from "./encoding.ts";
+import { describe } from "./resources.ts";
 import { allowPort, createSecurityGroup } from "./security-groups.ts";
 
 /** Marks the launch template that was created with a group. Its value is the group's name. */
@@ -15,7 +16,7 @@ export const listScalingGroups = (region: string, names: readonly string[] = [])
   pages((more) => autoscaling(region, "DescribeAutoScalingGroups", { "AutoScalingGroupNames.member": names, ...more }), "AutoScalingGroups");
 
 export const listTemplates = (region: string, params: Params = {}): Promise<Node[]> =>
-  pages((more) => ec2(region, "DescribeLaunchTemplates", { ...params, ...more }), "launchTemplates", "NextToken", "nextToken");
+  ec2Pages(region, "DescribeLaunchTemplates", "launchTemplates", params);
 
 const templateIDOf = (group: Node): string => group.text("LaunchTemplate", "LaunchTemplateId") ||
   group.text("MixedInstancesPolicy", "LaunchTemplate", "LaunchTemplateSpecification", "LaunchTemplateId");
@@ -24,7 +25,7 @@ const templateIDOf = (group: Node): string => group.text("LaunchTemplate", "Laun
 export async function ownTemplateOf(region: string, group: Node): Promise<Node | undefined> {
   const id = templateIDOf(group);
   const [templates, groups] = await Promise.all([
-    listTemplates(region, { "Filter.1.Name": "tag-key", "Filter.1.Value": [ownerTag] }), listScalingGroups(region),
+    listTemplates(region, filtered({ "tag-key": ownerTag })), listScalingGroups(region),
   ]);
   if (groups.filter((g) => templateIDOf(g) === id).length > 1) return undefined;
   return templates.find((t) => t.text("launchTemplateId") === id && t.tags()[ownerTag] === group.text("AutoScalingGroupName"));
@@ -56,7 +57,7 @@ export async function setTargetCPU(region: string, name: string, percent: number
 
 export interface Template { readonly id: string; readonly version: string }
 
-export interface NewTemplate {
+interface NewTemplate {
   readonly image: string;
   readonly type: string;
   readonly key: string;
@@ -67,7 +68,7 @@ export interface NewTemplate {
 
 /** Creates a launch template, with a new security group as its first group. */
 export async function createTemplate(region: string, group: { name: string; vpc: string }, t: NewTemplate, work: Work): Promise<Template> {
-  const name = `scaling-${group.name.replace(/[^\w.-]+/g, "-").slice(0, 100)}-${randomSuffix()}`;
+  const name = `scaling-${group.name.replace(/[^\w.-]+/g, "-").slice(0, 100)}-${randomHex(2)}`;
   const own = await createSecurityGroup(region, { vpc: group.vpc, name, description: scaling.groupDescription }, work);
   if (t.ssh) await allowPort(region, own, { protocol: "tcp", port: 22, source: "0.0.0.0/0" }, work);
   const created = await ec2(region, "CreateLaunchTemplate", {
@@ -104,7 +105,7 @@ export async function admitBalancers(region: string, t: Template, targetGroupARN
 
 export interface Sizes { readonly MinSize: number; readonly DesiredCapacity: number; readonly MaxSize: number }
 
-export interface NewScalingGroup {
+interface NewScalingGroup {
   readonly name: string;
   readonly template: Template;
   readonly subnets: readonly string[];

@@ -1,5 +1,5 @@
 /** Calls of Secrets Manager. */
-import { done, quoted, target } from "./api.ts";
+import { done, jsonPages, quoted, target } from "./api.ts";
 import type { Tag } from "./tags.ts";
 
 /** Times are seconds since 1970. */
@@ -40,7 +40,5 @@ export async function write(region: string, action: string, body: Members): Prom
 
 export const change = (s: Secret, action: string, body: Members = {}): Promise<void> => write(regionOf(s), action, { SecretId: s.Name, ...body });
 
-export async function listSecrets(region: string, NextToken?: string): Promise<Secret[]> {
-  const page = await secrets<{ SecretList: Secret[]; NextToken?: string }>(region, "ListSecrets", { IncludePlannedDeletion: true, SortBy: "name", NextToken });
-  return page.NextToken === undefined ? page.SecretList : [...page.SecretList, ...(await listSecrets(region, page.NextToken))];
-}
+export const listSecrets = (region: string): Promise<Secret[]> =>
+  jsonPages((more) => secrets(region, "ListSecrets", { IncludePlannedDeletion: true, SortBy: "name", ...more }), "SecretList");

@@ -1,7 +1,7 @@
 /** Security groups that forms create for load balancers and Auto Scaling groups, and their rules. */
 import type { Work } from "../parts/form.ts";
-import { ec2, ignoring, type Node, type Params } from "./api.ts";
-import { describe, poll, tagged } from "./resources.ts";
+import { ec2, filtered, ignoring, numbered, tagged, type Node, type Params } from "./api.ts";
+import { describe, poll } from "./resources.ts";
 
 /** Deletes a group after the interfaces that are being removed have released it. */
 export async function deleteGroupWhenFree(region: string, id: string): Promise<void> {
@@ -20,16 +20,19 @@ export async function createSecurityGroup(region: string, g: NewGroup, work: Wor
   return id;
 }
 
+/** The parameters of one rule of a security group. `peer` is a CIDR block, or the ID of a group or prefix list. */
+export function permission(IpProtocol: string, ports: readonly (number | string)[], peer: string, Description?: string): Params {
+  const [list, member] = peer.startsWith("sg-") ? ["Groups", "GroupId"] : peer.startsWith("pl-") ? ["PrefixListIds", "PrefixListId"]
+    : peer.includes(":") ? ["Ipv6Ranges", "CidrIpv6"] : ["IpRanges", "CidrIp"];
+  return numbered("IpPermissions", [{ IpProtocol, FromPort: ports[0], ToPort: ports[1], ...numbered(list, [{ [member]: peer, Description }]) }]);
+}
+
 /** An inbound rule for one port. `source` is a CIDR block or the ID of a group. */
-export interface PortRule { readonly protocol: string; readonly port: number; readonly source: string; readonly description?: string }
+interface PortRule { readonly protocol: string; readonly port: number; readonly source: string; readonly description?: string }
 
 /** Adds an inbound rule unless the group already has it. */
 export async function allowPort(region: string, group: string, r: PortRule, work: Work): Promise<void> {
-  const p = "IpPermissions.1.";
-  const source: Params = r.source.startsWith("sg-")
-    ? { [`${p}Groups.1.GroupId`]: r.source, [`${p}Groups.1.Description`]: r.description }
-    : { [r.source.includes(":") ? `${p}Ipv6Ranges.1.CidrIpv6` : `${p}IpRanges.1.CidrIp`]: r.source };
-  const params = { GroupId: group, [`${p}IpProtocol`]: r.protocol, [`${p}FromPort`]: r.port, [`${p}ToPort`]: r.port, ...source };
+  const params = { GroupId: group, ...permission(r.protocol, [r.port, r.port], r.source, r.description) };
   const added = await ignoring(ec2(region, "AuthorizeSecurityGroupIngress", params), "InvalidPermission.Duplicate");
   if (added === undefined) return;
   const ids = added.list("securityGroupRuleSet").map((x) => x.text("securityGroupRuleId"));
@@ -38,7 +41,7 @@ export async function allowPort(region: string, group: string, r: PortRule, work
 
 /** Deletes the rules of a group that `matches` selects. */
 export async function revokeRules(region: string, group: string, matches: (rule: Node) => boolean): Promise<void> {
-  const rules = (await ec2(region, "DescribeSecurityGroupRules", { "Filter.1.Name": "group-id", "Filter.1.Value": [group] })).list("securityGroupRuleSet");
+  const rules = (await ec2(region, "DescribeSecurityGroupRules", filtered({ "group-id": group }))).list("securityGroupRuleSet");
   for (const r of rules.filter(matches)) {
     const action = r.text("isEgress") === "true" ? "RevokeSecurityGroupEgress" : "RevokeSecurityGroupIngress";
     await ec2(region, action, { GroupId: group, SecurityGroupRuleId: [r.text("securityGroupRuleId")] });

@@ -1,7 +1,7 @@
 /** Texts as strokes on a keyboard: a guest's screen has no clipboard. */
 
 export interface Key { readonly code: string; readonly symbol: number }
-export interface Stroke extends Key { readonly shift: boolean }
+interface Stroke extends Key { readonly shift: boolean }
 
 const code = (name: string, symbol: number): Key => ({ code: name, symbol });
 export const keys = {

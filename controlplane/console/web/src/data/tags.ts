@@ -1,5 +1,5 @@
 /** Calls of the Resource Groups Tagging API. */
-import { done, quoted, target } from "./api.ts";
+import { done, jsonPages, quoted, target } from "./api.ts";
 
 export interface Tag { readonly Key: string; readonly Value: string }
 export interface Tagged { readonly region: string; readonly ResourceARN: string; readonly Tags: readonly Tag[] }
@@ -11,12 +11,8 @@ export async function findTagged(regions: readonly string[], key: string, value:
   const filters = { TagFilters: key === "" ? [] : [{ Key: key, Values: value === "" ? [] : [value] }], ResourceTypeFilters: type === "" ? [] : [type] };
   const found = new Map<string, Tagged>();
   for (const region of regions) {
-    let PaginationToken = "";
-    do {
-      const page = await tagging<{ ResourceTagMappingList: Omit<Tagged, "region">[]; PaginationToken: string }>(region, "GetResources", { ...filters, PaginationToken });
-      for (const r of page.ResourceTagMappingList) found.set(r.ResourceARN, { ...r, region });
-      PaginationToken = page.PaginationToken;
-    } while (PaginationToken !== "");
+    const ask = (more: object): Promise<unknown> => tagging(region, "GetResources", { ...filters, ...more });
+    for (const r of await jsonPages<Omit<Tagged, "region">>(ask, "ResourceTagMappingList", "PaginationToken")) found.set(r.ResourceARN, { ...r, region });
   }
   return [...found.values()].filter((r) => value === "" || r.Tags.some((t) => t.Value === value)); // the API has no filter for only a value
 }

@@ -1,8 +1,8 @@
 /** Disk files that this tab is sending. They are kept outside the pages, so an upload continues while another page is open. */
-import { useEffect, useReducer } from "preact/hooks";
 import { imageWords } from "../words/images.ts";
-import { Node, ec2, failure, json } from "./api.ts";
+import { Node, ec2, json } from "./api.ts";
 import { cloud } from "./cloud.ts";
+import { sendFile, uploadList } from "./transfers.ts";
 import { parse } from "./xml.ts";
 
 export interface Upload {
@@ -15,29 +15,14 @@ export interface Upload {
   readonly remove: () => Promise<void>;
 }
 
-const uploads = new Set<Upload>();
-const watchers = new Set<() => void>();
-const changed = (): void => watchers.forEach((f) => f());
-
-addEventListener("beforeunload", (e) => {
-  if ([...uploads].some((u) => u.failure === null)) e.preventDefault();
-});
-
-export function useUploads(): readonly Upload[] {
-  const [, redraw] = useReducer((n: number, _: void) => n + 1, 0);
-  useEffect(() => {
-    const f = (): void => redraw();
-    watchers.add(f);
-    return () => void watchers.delete(f);
-  }, []);
-  return [...uploads];
-}
+const [uploads, changed, useUploads] = uploadList<Upload>();
+export { useUploads };
 
 /** Returns when the server has accepted the request, and sends the file in the background. The server then starts an import task. */
 export async function startUpload(region: string, file: File, image: Record<"Name" | "Architecture" | "Platform" | "LoginUser" | "Public", string>): Promise<void> {
   const path = `upload/${region}?${new URLSearchParams({ ...image, Size: String(file.size) })}`;
   await json(`${path}&DryRun=true`, "POST");
-  const request = new XMLHttpRequest(); // fetch does not report the progress of an upload
+  const request = new XMLHttpRequest();
   let task = "";
   const upload: Upload = {
     name: image.Name, size: file.size, sent: 0, failure: null,
@@ -56,17 +41,12 @@ export async function startUpload(region: string, file: File, image: Record<"Nam
     upload.sent = e.loaded;
     changed();
   };
-  request.onerror = () => fail(new Error(imageWords.uploadBroke));
-  request.onload = () => {
-    if (request.status !== 200) return void failure(new Response(request.responseText, request)).then(fail, fail);
+  sendFile(request, path, file, imageWords.uploadBroke).then(() => {
     task = new Node(parse(request.responseText)).text("importTaskId");
     uploads.delete(upload);
     changed();
     cloud.refresh();
-  };
-  request.open("POST", `/console/${path}`);
-  request.setRequestHeader("X-Mica-Console", "1");
-  request.send(file);
+  }, fail);
   uploads.add(upload);
   changed();
 }

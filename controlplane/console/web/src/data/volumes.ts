@@ -1,7 +1,8 @@
 /** The account's volumes. */
 import { volumeWords as w } from "../words/storage.ts";
-import { ec2, sleep, type Node, type Params } from "./api.ts";
+import { ec2, sleep, tagged, type Node, type Params } from "./api.ts";
 import { cloud, type Instance } from "./cloud.ts";
+import { describeInstance } from "./instance-settings.ts";
 
 export interface Volume {
   readonly id: string;
@@ -47,10 +48,7 @@ export const isRootDevice = (device: string): boolean => /^\/dev\/(xvda|sda1?|vd
 
 /** Creates a volume and returns its ID. */
 export async function createVolume(region: string, name: string, params: Params): Promise<string> {
-  const tags = name === "" ? {} : {
-    "TagSpecification.1.ResourceType": "volume", "TagSpecification.1.Tag.1.Key": "Name", "TagSpecification.1.Tag.1.Value": name,
-  };
-  return (await ec2(region, "CreateVolume", { VolumeType: "gp3", ...params, ...tags })).text("volumeId");
+  return (await ec2(region, "CreateVolume", { VolumeType: "gp3", ...params, ...tagged("volume", { Name: name }) })).text("volumeId");
 }
 
 export async function untilAvailable(region: string, id: string): Promise<void> {
@@ -72,7 +70,7 @@ export async function detachVolume(v: Volume, force: boolean): Promise<void> {
 
 /** Attaches a volume at the first free device name, or as the root volume. */
 export async function attachVolume(to: Instance, volume: string, asRoot = false): Promise<void> {
-  const now = (await ec2(to.region, "DescribeInstances", { InstanceId: [to.id] })).at("reservationSet", "item", "instancesSet", "item");
+  const now = await describeInstance(to);
   // /dev/sdf and /dev/xvdf are the same attachment point.
   const taken = now.list("blockDeviceMapping").map((m) => m.text("deviceName").replace(/^(\/dev\/)?(xvd|sd)/, ""));
   const letter = [..."fghijklmnopqrstuvwxyz"].find((l) => !taken.includes(l));

@@ -1,9 +1,9 @@
 /** Decrypts the password of a Windows instance. The private key stays in this page. WebCrypto lacks RSA with EC2's padding. */
 import { windowsWords as w } from "../words/windows.ts";
+import { fromBase64 } from "./encoding.ts";
 
 interface RSAKey { readonly modulus: bigint; readonly exponent: bigint }
 
-const decode = (base64: string): Uint8Array => Uint8Array.from(atob(base64.replace(/\s/g, "")), (c) => c.charCodeAt(0));
 const toNumber = (bytes: Uint8Array): bigint => bytes.reduce((n, b) => (n << 8n) | BigInt(b), 0n);
 
 /** Reads a key file's fields one after another. */
@@ -64,7 +64,7 @@ function readKey(text: string): RSAKey {
   if (/BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(text)) throw new Error(w.passphrase);
   const [, kind = "", body] = /-----BEGIN (RSA |OPENSSH |)PRIVATE KEY-----([\sA-Za-z0-9+/=]+)-----END/.exec(text) ?? [];
   if (body === undefined) throw new Error(w.notAKey);
-  return (kind === "RSA " ? pkcs1 : kind === "OPENSSH " ? openSSH : pkcs8)(decode(body));
+  return (kind === "RSA " ? pkcs1 : kind === "OPENSSH " ? openSSH : pkcs8)(fromBase64(body.replace(/\s/g, "")));
 }
 
 function power(base: bigint, key: RSAKey): bigint {
@@ -78,7 +78,7 @@ function power(base: bigint, key: RSAKey): bigint {
 
 /** Decrypts PasswordData with a private key in PEM or OpenSSH's format. */
 export function decryptPassword(data: string, keyFile: string): string {
-  const key = readKey(keyFile), encrypted = decode(data);
+  const key = readKey(keyFile), encrypted = fromBase64(data);
   if (key.modulus === 0n) throw new Error(w.notAKey);
   const hex = power(toNumber(encrypted), key).toString(16).padStart(2 * encrypted.length, "0");
   const padded = Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));

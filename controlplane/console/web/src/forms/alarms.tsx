@@ -3,18 +3,12 @@ import { actionsOf, findAlarm, keptSettings, metrics, statusCheck } from "../dat
 import { autoscaling, cloudwatch, pages, type Node, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
-import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
-import { natural } from "../words.ts";
+import { choicesOf, labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { alarms as w, topics } from "../words/monitoring.ts";
+import { instancesByID } from "./network-fields.ts";
 import { Problem, createSubscribedTopic, recipientFields } from "./topics.tsx";
 
-const labelled = (texts: Readonly<Record<string, string>>): Choice[] => Object.entries(texts).map(([value, label]) => ({ value, label }));
-
-export async function instanceChoices(v: Values): Promise<Choice[]> {
-  await cloud.whole();
-  return [...cloud.instances.values()].filter((i) => i.region === v.region && i.state !== "terminated")
-    .map((i) => ({ value: i.id, label: i.name === "" ? i.id : `${i.name} (${i.id})` })).sort((a, b) => natural(a.label, b.label));
-}
+export const instanceChoices = (v: Values): Promise<Choice[]> => instancesByID((i) => i.region === v.region && i.state !== "terminated");
 
 async function groupChoices(v: Values): Promise<Choice[]> {
   const groups = await pages((more) => autoscaling(v.region, "DescribeAutoScalingGroups", more), "AutoScalingGroups");

@@ -1,6 +1,6 @@
 /** Forms that schedule backups and restore from them. */
 import type { VNode } from "preact";
-import { done, json, quoted } from "../data/api.ts";
+import { done, json, operate, quoted } from "../data/api.ts";
 import { save } from "../data/key.ts";
 import type { BackupRestored, BackupStatus } from "../data/types.gen.ts";
 import type { Form } from "../parts/form.ts";
@@ -50,10 +50,7 @@ export const turnOffForm: Form = {
   action: w.turnOff,
   text: w.turnsOff,
   danger: true,
-  run: async () => {
-    await json("operator/backups", "DELETE");
-    done({ command: "mica backup off" });
-  },
+  run: () => operate("backup off", "DELETE", "backups"),
 };
 
 const restoredLines = (r: BackupRestored, inPlace: boolean): string[] => [

@@ -1,15 +1,16 @@
 /** Forms for load balancers, their listeners, targets and health checks. */
-import { elb, target, type Node, type Params } from "../data/api.ts";
+import { elb, type Node, type Params } from "../data/api.ts";
 import {
   addListener, addTargets, createBalancer, deleteBalancer, importCertificate, isEncrypted, listTargetGroups, ownGroupOf, removeListener, targetProtocol,
   unsharedGroupOf, type Balancer, type NewListener,
 } from "../data/balancers.ts";
+import { listCertificates } from "../data/certificates.ts";
 import { toCIDR } from "../data/cidr.ts";
 import { cloud } from "../data/cloud.ts";
 import { groupToOpen, membersOf } from "../data/groups.ts";
 import { ifPermitted } from "../data/resources.ts";
 import { listScalingGroups } from "../data/scaling.ts";
-import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
+import { choicesOf, labelled, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { net } from "../words/network.ts";
 import { link } from "../words/privatelink.ts";
@@ -22,16 +23,8 @@ export const targetGroupChoice = (g: Node): Choice =>
 const protocolsOf = (type: string): Choice[] => choicesOf(type === "network" ? ["TCP", "UDP", "TLS"] : ["HTTP", "HTTPS"]);
 
 export async function certificateChoices(region: string): Promise<Choice[]> {
-  type Page = { CertificateSummaryList: readonly { CertificateArn: string; DomainName: string; NotAfter: number }[]; NextToken?: string };
-  const choices: Choice[] = [];
-  let NextToken: string | undefined;
-  do {
-    const page: Page = await target<Page>(region, "acm", "CertificateManager.ListCertificates", { NextToken, CertificateStatuses: ["ISSUED", "EXPIRED"] });
-    for (const c of page.CertificateSummaryList) {
-      choices.push({ value: c.CertificateArn, label: w.listener.expires(c.DomainName, new Date(c.NotAfter * 1000).toISOString().slice(0, 10)) });
-    }
-    NextToken = page.NextToken;
-  } while (NextToken !== undefined);
+  const choices = (await listCertificates(region, { CertificateStatuses: ["ISSUED", "EXPIRED"] })).map(({ CertificateArn, DomainName, NotAfter = 0 }) =>
+    ({ value: CertificateArn, label: w.listener.expires(DomainName, new Date(NotAfter * 1000).toISOString().slice(0, 10)) }));
   return [...byLabel(choices), { value: "paste", label: w.listener.paste }];
 }
 
@@ -87,7 +80,7 @@ export const createBalancerForm: Form = {
   regional: true,
   fields: [
     { kind: "text", name: "name", label: net.name, help: w.nameHelp },
-    { kind: "select", name: "type", label: w.type, choices: Object.entries(w.types).map(([value, label]) => ({ value, label })) },
+    { kind: "select", name: "type", label: w.type, choices: labelled(w.types) },
     vpcField,
     { kind: "several", name: "subnets", label: net.subnet.many, help: w.subnetsHelp, none: net.subnet.none, ...inSelectedVpc("subnet") },
     { kind: "check", name: "internal", label: w.internal },

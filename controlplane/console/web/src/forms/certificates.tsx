@@ -1,7 +1,7 @@
 /** Forms that request a certificate and validate its names. */
 import { done, quoted } from "../data/api.ts";
 import { acm, createValidationRecords, describeCertificate } from "../data/certificates.ts";
-import type { Form } from "../parts/form.ts";
+import { labelled, type Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { certificates as w } from "../words/certificates.ts";
 
@@ -9,7 +9,7 @@ export const requestCertificateForm: Form = {
   action: w.request, text: w.requestText, regional: true,
   fields: [
     { kind: "lines", name: "names", label: w.names, help: w.namesHelp },
-    { kind: "select", name: "key", label: w.algorithm, initial: "RSA_2048", choices: Object.entries(w.algorithms).map(([value, label]) => ({ value, label })) },
+    { kind: "select", name: "key", label: w.algorithm, initial: "RSA_2048", choices: labelled(w.algorithms) },
   ],
   run: async (v) => {
     const [DomainName = "", ...others] = v.text("names").split(/[\s,]+/).filter((name) => name !== ""), KeyAlgorithm = v.text("key");

@@ -1,7 +1,7 @@
 /** Forms that import a roster and create sign-in links. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { importRoster, newLinks, type ImportOptions } from "../data/classes.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { save } from "../data/key.ts";
 import type { Person, RosterResult, SignInLinks, Student } from "../data/types.gen.ts";
 import type { Form, Values } from "../parts/form.ts";
@@ -16,14 +16,8 @@ function summary(r: RosterResult): string {
 }
 
 function Preview({ name, file, options }: { name: string; file: File; options: ImportOptions }): VNode {
-  const [[result, wrong], set] = useState<[RosterResult | null, unknown]>([null, null]);
-  useEffect(() => {
-    let current = true;
-    set([null, null]);
-    importRoster(name, file, options, true).then((r) => current && set([r, null]), (e: unknown) => current && set([null, e]));
-    return () => void (current = false);
-  }, [file, JSON.stringify(options)]);
-  if (result === null) return wrong === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={wrong} />;
+  const [result, wrong] = useLoaded(() => importRoster(name, file, options, true), [file, JSON.stringify(options)], { clear: true });
+  if (result === undefined) return wrong === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={wrong} />;
   const f = result.format, columns = (f.columns ?? []).map((c) => `${c.number}=${c.field}`).join(", ");
   return (
     <>

@@ -1,5 +1,5 @@
 /** Forms for Client VPN endpoints and their parts. */
-import { ec2, pages, recipe, type Node, type Params } from "../data/api.ts";
+import { ec2, ec2Pages, recipe, type Node, type Params } from "../data/api.ts";
 import { describe, labelsOf, requirePermission, type Resource } from "../data/resources.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { vpn as w } from "../words/client-vpn.ts";
@@ -18,7 +18,7 @@ const listings = {
 } as const;
 
 export const partsOf = (e: Resource, kind: keyof typeof listings): Promise<Node[]> =>
-  pages((more) => call(e, listings[kind][0], more), listings[kind][1], "NextToken", "nextToken");
+  ec2Pages(e.region, listings[kind][0], listings[kind][1], { ClientVpnEndpointId: e.id });
 
 const certificates = async (v: Values): Promise<Choice[]> => (await certificateChoices(v.region)).filter((c) => c.value.startsWith("arn:"));
 const dnsServers = (v: Values): string[] => v.text("dns").split(/[\s,]+/).filter((s) => s !== "");

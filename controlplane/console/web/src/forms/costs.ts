@@ -5,10 +5,9 @@ import { alertText, changeBudget, setAccountBudget, type Alert, type Budget } fr
 import { activeTags, costExplorer, monthForecast } from "../data/costs.ts";
 import { topicName, topicsIn } from "../data/topics.ts";
 import type { AccountBudget } from "../data/types.gen.ts";
-import type { Choice, Form, FormField, Values } from "../parts/form.ts";
+import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { budgetWords as w, costWords } from "../words/costs.ts";
 
-const choices = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
 const lines = (text: string): string[] => text.split("\n").map((line) => line.trim()).filter(Boolean);
 const amountField = (initial?: number): FormField =>
   ({ kind: "number", name: "amount", label: w.amount, min: 0, step: "any", ...(initial === undefined ? {} : { initial }) });
@@ -39,9 +38,9 @@ export const createBudget: Form = {
   action: w.create, text: w.createText,
   fields: [
     { kind: "text", name: "name", label: w.name },
-    { kind: "select", name: "kind", label: w.kind, choices: choices(w.kinds) },
+    { kind: "select", name: "kind", label: w.kind, choices: labelled(w.kinds) },
     amountField(),
-    { kind: "select", name: "period", label: w.period, choices: choices(w.timeUnits).filter((c) => c.value !== "CUSTOM") },
+    { kind: "select", name: "period", label: w.period, choices: labelled(w.timeUnits).filter((c) => c.value !== "CUSTOM") },
     ...alertFields,
   ],
   run: async (v) => {
@@ -84,7 +83,7 @@ export const accountBudget = (b?: AccountBudget): Form => ({
     amountField(b?.amount),
     {
       kind: "select", name: "period", label: w.period, initial: b?.period ?? "month",
-      choices: choices({ month: w.timeUnits.MONTHLY, term: w.timeUnits.CUSTOM }),
+      choices: labelled({ month: w.timeUnits.MONTHLY, term: w.timeUnits.CUSTOM }),
     },
     { kind: "text", name: "from", label: w.from, help: w.fromHelp, placeholder: "YYYY-MM-DD", optional: true, initial: b?.from ?? "" },
     { kind: "text", name: "to", label: w.to, placeholder: "YYYY-MM-DD", optional: true, initial: b?.to ?? "" },

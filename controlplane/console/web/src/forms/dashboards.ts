@@ -1,12 +1,12 @@
 /** The form that creates a dashboard with one graph for each metric, and one line for each instance. */
 import { cloudwatch, pages } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
-import type { Form } from "../parts/form.ts";
+import { labelled, type Form } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { alarms, dashboards as w, topics } from "../words/monitoring.ts";
 import { instanceChoices } from "./alarms.tsx";
 
-const metrics = Object.entries(w.metricNames).map(([value, label]) => ({ value, label }));
+const metrics = labelled(w.metricNames);
 
 export const createDashboard: Form = {
   action: w.create, regional: true,

@@ -10,7 +10,7 @@ import { deviceWords as w } from "../words/devices.ts";
 /** The value of the account field for a device without a grant. */
 const forTypes = "types";
 
-export const addDeviceForm = (changed: () => void): Form => ({
+export const addDeviceForm = (): Form => ({
   action: w.add.action,
   text: w.add.text,
   fields: [
@@ -29,16 +29,15 @@ export const addDeviceForm = (changed: () => void): Form => ({
   run: async (v) => {
     const account = v.text("account") === forTypes ? "" : v.text("account");
     await addDevice(v.text("host"), v.text("device"), { class: v.text("class"), account, no_wipe: v.checked("noWipe") });
-    changed();
   },
 });
 
-export const removeDeviceForm = (d: Device, changed: () => void): Form => ({
-  action: w.remove.action, text: w.remove.text(d.id), danger: true, run: () => changeDevice(d, "remove").then(changed),
+export const removeDeviceForm = (d: Device): Form => ({
+  action: w.remove.action, text: w.remove.text(d.id), danger: true, run: () => changeDevice(d, "remove"),
 });
 
-export const wipedForm = (d: Device, changed: () => void): Form => ({
-  action: w.wiped.label, text: w.wiped.text(d.id, accountName(d.used_by ?? "")), danger: true, run: () => changeDevice(d, "enable", true).then(changed),
+export const wipedForm = (d: Device): Form => ({
+  action: w.wiped.label, text: w.wiped.text(d.id, accountName(d.used_by ?? "")), danger: true, run: () => changeDevice(d, "enable", true),
 });
 
 /** Sets an instance's tag. A name that is no longer granted stays in the list, so that the user can remove it. */

@@ -2,18 +2,15 @@
 import type { Node } from "../data/api.ts";
 import { listBalancers } from "../data/balancers.ts";
 import { cloud } from "../data/cloud.ts";
-import { listChecks, policyOf, post, readable, reference, replaceRecord, targetOf, valuesOf, type Members, type Zone } from "../data/dns.ts";
+import { listChecks, policyOf, post, readable, reference, replaceRecord, targetOf, valuesOf, type Zone } from "../data/dns.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
-import { choicesOf, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
+import type { Members } from "../data/xml-request.ts";
+import { choicesOf, labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { dnsWords as w } from "../words/dns.ts";
-
-const labelled = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
-
-const inAllRegions = async <T>(list: (region: string) => Promise<T[]>): Promise<T[]> => (await Promise.all(cloud.regions.map((r) => list(r)))).flat();
 
 const vpcField: FormField = {
   kind: "select", name: "vpc", label: w.zone.vpc, none: w.zone.noVPCs,
-  choices: async () => (await inAllRegions((r) => describe(r, "vpc"))).map((v) => ({ value: `${v.region} ${v.id}`, label: `${v.label} (${v.node.text("cidrBlock")}, ${v.region})` })),
+  choices: async () => (await cloud.inAllRegions((r) => describe(r, "vpc"))).map((v) => ({ value: `${v.region} ${v.id}`, label: `${v.label} (${v.node.text("cidrBlock")}, ${v.region})` })),
 };
 
 function vpcOf(v: Values): Members {
@@ -49,7 +46,7 @@ function dataFields(zone: Zone, old?: Node): FormField[] {
   const target = aliasZone === "" ? "values" : aliasZone === zone.id ? "record" : "balancer";
   const current = target === "balancer" ? [{ value: `${aliasZone} ${aliasName}`, label: aliasName }] : [];
   const balancers = async (): Promise<Choice[]> => {
-    const all = (await inAllRegions(listBalancers)).map((b) => ({ value: `${b.node.text("CanonicalHostedZoneId")} ${b.node.text("DNSName").toLowerCase()}`, label: b.name }));
+    const all = (await cloud.inAllRegions(listBalancers)).map((b) => ({ value: `${b.node.text("CanonicalHostedZoneId")} ${b.node.text("DNSName").toLowerCase()}`, label: b.name }));
     return [...current.filter((c) => !all.some((b) => b.value === c.value)), ...all];
   };
   return [

@@ -4,7 +4,7 @@ import { messageOf } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import { defaultRole, fis, getTemplate, nameOf, roleARN, saveTemplate, startExperiment } from "../data/experiments.ts";
 import { describe, ifPermitted } from "../data/resources.ts";
-import type { Choice, Form, FormField, Values } from "../parts/form.ts";
+import { labelled, type Choice, type Form, type FormField, type Values } from "../parts/form.ts";
 import { go } from "../parts/route.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 import { byLabel, choiceOf, instanceChoices } from "./network-fields.ts";
@@ -22,7 +22,6 @@ const faultOf = (v: Values): keyof typeof faults => (v.text("fault") || "stop") 
 const onSubnets = (v: Values): boolean => faultOf(v) === "disconnect";
 const byTag = (v: Values): boolean => v.text("by") === "tag";
 const selectionOf = (v: Values): string => (v.text("mode") === "ALL" ? "ALL" : `${v.text("mode")}(${v.number("amount")})`);
-const labelled = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
 
 const resourceChoices = async (v: Values): Promise<Choice[]> =>
   onSubnets(v) ? byLabel((await describe(v.region, "subnet")).map(choiceOf)) : instanceChoices((i) => i.region === v.region);

@@ -1,11 +1,11 @@
 /** Forms for internet gateways and NAT gateways. */
 import { ec2, recipe } from "../data/api.ts";
 import { deleteInternetGateway, deleteNatGateway, natAddressTag } from "../data/gateways.ts";
-import { describe, tagged, type Resource } from "../data/resources.ts";
+import { describe, type Resource } from "../data/resources.ts";
 import type { Choice, Form } from "../parts/form.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
-import { byLabel, choiceOf, inSelectedVpc, nameField, vpcField } from "./network-fields.ts";
+import { byLabel, choiceOf, createInVpcForm, deleteForm, inSelectedVpc, nameField, vpcField } from "./network-fields.ts";
 
 const w = net.internet;
 
@@ -49,22 +49,11 @@ export const deleteInternetGatewayForm = (g: Resource, vpcName: string): Form =>
   run: () => deleteInternetGateway(g.region, g.id, attachedTo(g)),
 });
 
-export const createEgressGatewayForm: Form = {
-  action: ipv6Words.egress.create,
-  text: ipv6Words.egress.help,
-  regional: true,
-  fields: [nameField(), vpcField],
-  run: (v) => ec2(v.region, "CreateEgressOnlyInternetGateway", {
-    VpcId: v.text("vpc"), ...tagged("egress-only-internet-gateway", { Name: v.text("name") }),
-  }),
-};
+export const createEgressGatewayForm =
+  createInVpcForm(ipv6Words.egress.create, ipv6Words.egress.help, "CreateEgressOnlyInternetGateway", "egress-only-internet-gateway");
 
-export const deleteEgressGatewayForm = (g: Resource): Form => ({
-  action: ipv6Words.egress.delete,
-  danger: true,
-  text: ipv6Words.egress.goes(g.label),
-  run: () => ec2(g.region, "DeleteEgressOnlyInternetGateway", { EgressOnlyInternetGatewayId: g.id }),
-});
+export const deleteEgressGatewayForm = (g: Resource): Form =>
+  deleteForm(g, ipv6Words.egress, "DeleteEgressOnlyInternetGateway", { EgressOnlyInternetGatewayId: g.id });
 
 async function addressChoices(region: string): Promise<Choice[]> {
   const free = (await describe(region, "address")).filter((a) => a.node.text("associationId") === "");

@@ -1,7 +1,8 @@
 /** The forms that change an instance's size, user data and IAM role. */
 import type { VNode } from "preact";
 import type { Instance } from "../data/cloud.ts";
-import { base64, describeInstance, listProfiles, modifyStopped, setProfile, userDataOf } from "../data/instance-settings.ts";
+import { toBase64 } from "../data/encoding.ts";
+import { describeInstance, listProfiles, modifyStopped, setProfile, userDataOf } from "../data/instance-settings.ts";
 import { listSizes, memoryText, sizeFor, sizeLabel, suitable, type Size } from "../data/sizes.ts";
 import { Findings } from "../pages/plan.tsx";
 import type { Form, Values } from "../parts/form.ts";
@@ -63,7 +64,7 @@ export async function userDataForm(i: Instance): Promise<Form> {
     ),
     fields: [{ kind: "lines", name: "data", label: w.userData.label, help: w.userData.once, optional: true, initial: was.text ?? "" }],
     run: async (v, work) => {
-      const encoded = base64(v.raw("data"));
+      const encoded = toBase64(v.raw("data"));
       if (encoded === was.encoded) throw new Error(w.userData.unchanged);
       if ((await userDataOf(i)).encoded !== was.encoded) throw new Error(w.userData.overtaken);
       await modifyStopped(i, work, { "UserData.Value": encoded }, { "UserData.Value": was.encoded });

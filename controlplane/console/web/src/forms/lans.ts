@@ -1,6 +1,6 @@
 /** The operator's forms that add, edit and remove a LAN. */
 import { listUsage } from "../data/accounts.ts";
-import { done, json, quoted } from "../data/api.ts";
+import { done, json, operate, quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { OperatedLAN } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
@@ -56,8 +56,7 @@ export const editLANForm = (l: OperatedLAN): Form => ({
     const reset = Object.fromEntries(Object.keys(l.host_devices ?? {}).map((host) => [host, "default"]));
     const settings = { ...typed, host_devices: { ...reset, ...typed.host_devices } };
     const grant = chosen.filter((id) => !had.includes(id)), revoke = had.filter((id) => !chosen.includes(id));
-    await json(`operator/lans/${l.name}/change`, "POST", { ...settings, grant, revoke });
-    done({ command: `mica lan set ${l.name} ${flagsOf(settings)}` });
+    await operate(`lan set ${l.name} ${flagsOf(settings)}`, "POST", `lans/${l.name}/change`, { ...settings, grant, revoke });
     if (grant.length > 0) done({ command: `mica lan grant ${l.name} ${grant.join(" ")}` });
     if (revoke.length > 0) done({ command: `mica lan revoke ${l.name} ${revoke.join(" ")}` });
   },
@@ -69,7 +68,6 @@ export const removeLANForm = (l: OperatedLAN): Form => ({
   text: w.removes(l.name, l.instances?.length ?? 0),
   run: async () => {
     const force = (l.instances ?? []).length > 0;
-    await json(`operator/lans/${l.name}/remove?force=${force}`, "POST");
-    done({ command: `mica lan rm ${l.name}${force ? " --force" : ""}` });
+    await operate(`lan rm ${l.name}${force ? " --force" : ""}`, "POST", `lans/${l.name}/remove?force=${force}`);
   },
 });

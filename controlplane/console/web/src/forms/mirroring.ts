@@ -1,11 +1,10 @@
 /** Forms for traffic mirroring. */
-import { ec2, type Node, type Params } from "../data/api.ts";
-import { describe, tagged, type Kind, type Resource } from "../data/resources.ts";
-import type { Choice, Form } from "../parts/form.ts";
+import { ec2, tagged, type Node } from "../data/api.ts";
+import { describe, type Kind, type Resource } from "../data/resources.ts";
+import { labelled, type Choice, type Form } from "../parts/form.ts";
 import { mirror as w } from "../words/mirroring.ts";
-import { byLabel, choiceOf, instanceChoices, nameField } from "./network-fields.ts";
+import { byLabel, choiceOf, deleteForm, instanceChoices, nameField } from "./network-fields.ts";
 
-const choicesFrom = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));
 const all = async (region: string, kind: Kind): Promise<Choice[]> => byLabel((await describe(region, kind)).map(choiceOf));
 
 /** The interfaces of instances, named after them, and, if asked for, those that are not attached. */
@@ -48,10 +47,10 @@ export const createFilterForm: Form = {
 export const addRuleForm = (filter: Resource): Form => ({
   action: w.rules.add,
   fields: [
-    { kind: "select", name: "direction", label: w.rules.direction, choices: choicesFrom(w.rules.directions) },
+    { kind: "select", name: "direction", label: w.rules.direction, choices: labelled(w.rules.directions) },
     { kind: "number", name: "number", label: w.rules.number, help: w.rules.numberHelp, min: 1, max: 32766, initial: 100 },
-    { kind: "select", name: "action", label: w.rules.action, choices: choicesFrom(w.rules.actions) },
-    { kind: "select", name: "protocol", label: w.rules.protocol, initial: "", optional: true, choices: choicesFrom(w.rules.protocols) },
+    { kind: "select", name: "action", label: w.rules.action, choices: labelled(w.rules.actions) },
+    { kind: "select", name: "protocol", label: w.rules.protocol, initial: "", optional: true, choices: labelled(w.rules.protocols) },
     { kind: "text", name: "source", label: w.rules.source, initial: "0.0.0.0/0" },
     { kind: "text", name: "destination", label: w.rules.destination, initial: "0.0.0.0/0" },
     { kind: "number", name: "port", label: w.rules.port, optional: true, min: 0, max: 65535, when: (v) => ["6", "17"].includes(v.text("protocol")) },
@@ -100,9 +99,6 @@ export const createSessionForm: Form = {
     ...tagged("traffic-mirror-session", { Name: v.text("name") }),
   }),
 };
-
-const deleteForm = (r: Resource, words: { delete: string; goes: (name: string) => string }, action: string, params: Params): Form =>
-  ({ action: words.delete, danger: true, text: words.goes(r.label), run: () => ec2(r.region, action, params) });
 
 export const deleteSessionForm = (r: Resource): Form => deleteForm(r, w.sessions, "DeleteTrafficMirrorSession", { TrafficMirrorSessionId: r.id });
 export const deleteTargetForm = (r: Resource): Form => deleteForm(r, w.targets, "DeleteTrafficMirrorTarget", { TrafficMirrorTargetId: r.id });

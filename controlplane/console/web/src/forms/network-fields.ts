@@ -1,9 +1,9 @@
 /** Fields and choices that several network forms share. */
-import { ec2 } from "../data/api.ts";
+import { ec2, tagged, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import { mainBlockOf } from "../data/ipv6.ts";
 import { describe, type Kind, type Resource } from "../data/resources.ts";
-import type { Choice, FormField, Values } from "../parts/form.ts";
+import type { Choice, Form, FormField, Values } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { natural } from "../words.ts";
 
@@ -27,6 +27,12 @@ export async function instanceChoices(wanted: (i: Instance) => boolean): Promise
   return byLabel(instances.map((i) => ({ value: i.id, label: `${i.name || i.id} (${i.address || i.ipv6})` })));
 }
 
+/** Is like `instanceChoices`, but shows the instances' IDs in place of their addresses. */
+export async function instancesByID(wanted: (i: Instance) => boolean): Promise<Choice[]> {
+  await cloud.whole();
+  return byLabel([...cloud.instances.values()].filter(wanted).map((i) => ({ value: i.id, label: i.name === "" ? i.id : `${i.name} (${i.id})` })));
+}
+
 export const zonesOf = async (region: string): Promise<string[]> =>
   (await ec2(region, "DescribeAvailabilityZones")).list("availabilityZoneInfo").map((z) => z.text("zoneName"));
 
@@ -45,3 +51,13 @@ export const vpcField: FormField = {
 /** The choices of a field that depends on `vpcField`. */
 export const inSelectedVpc = (kind: Kind): { dependsOn: string[]; choices: (v: Values) => Promise<Choice[]> } =>
   ({ dependsOn: ["vpc"], choices: (v) => choicesInVpc(v.region, kind, v.text("vpc")) });
+
+/** The form that creates a resource which needs only a VPC and a name. `type` is its resource type in tags. */
+export const createInVpcForm = (action: string, text: string, call: string, type: string): Form => ({
+  action, text, regional: true, fields: [nameField(), vpcField],
+  run: (v) => ec2(v.region, call, { VpcId: v.text("vpc"), ...tagged(type, { Name: v.text("name") }) }),
+});
+
+/** The form that deletes a resource with one call. */
+export const deleteForm = (r: Resource, words: { delete: string; goes: (name: string) => string }, action: string, params: Params): Form =>
+  ({ action: words.delete, danger: true, text: words.goes(r.label), run: () => ec2(r.region, action, params) });

@@ -1,5 +1,5 @@
 /** The operator's forms for prices and offerings, and the form that buys an offering. */
-import { done, ec2, json, quoted } from "../data/api.ts";
+import { done, ec2, json, operate, quoted } from "../data/api.ts";
 import { savingsPlans, type Offering } from "../data/commitments.ts";
 import type { Price } from "../data/types.gen.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
@@ -8,10 +8,8 @@ import { priceWords } from "../words/prices.ts";
 const { prices: w, offerings: o } = priceWords;
 
 /** A price of null returns to its default. */
-export async function setPrice(name: string, price: number | null): Promise<void> {
-  await json("operator/prices", "PUT", { prices: { [name]: price } });
-  done({ command: `mica price set ${quoted(`${name}=${price ?? "default"}`)}` });
-}
+export const setPrice = (name: string, price: number | null): Promise<void> =>
+  operate(`price set ${quoted(`${name}=${price ?? "default"}`)}`, "PUT", "prices", { prices: { [name]: price } });
 
 const nameField: FormField = { kind: "text", name: "name", label: w.name, help: w.nameHelp };
 
@@ -24,10 +22,7 @@ export const priceForm = (p?: Price): Form => ({
 export const currencyForm: Form = {
   action: w.setCurrency,
   fields: [{ kind: "text", name: "currency", label: w.currency, help: w.currencyHelp }],
-  run: async (v) => {
-    await json("operator/prices", "PUT", { currency: v.text("currency") });
-    done({ command: `mica price set --currency ${quoted(v.text("currency"))}` });
-  },
+  run: (v) => operate(`price set --currency ${quoted(v.text("currency"))}`, "PUT", "prices", { currency: v.text("currency") }),
 };
 
 const isReserved = (v: Values): boolean => v.text("kind") === "reserved";

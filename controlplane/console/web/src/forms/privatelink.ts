@@ -1,14 +1,11 @@
 /** Forms for endpoint services and interface endpoints. */
-import { ec2, pages, type Node } from "../data/api.ts";
+import { ec2, ec2Pages, tagged, type Node } from "../data/api.ts";
 import { listBalancers } from "../data/balancers.ts";
-import { tagged, type Resource } from "../data/resources.ts";
+import type { Resource } from "../data/resources.ts";
 import type { Form, FormField, Values } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { link as w } from "../words/privatelink.ts";
 import { byLabel, inSelectedVpc, nameField, vpcField } from "./network-fields.ts";
-
-export const listAll = (region: string, action: string, member: string, params: Record<string, string> = {}): Promise<Node[]> =>
-  pages((more) => ec2(region, action, { ...params, ...more }), member, "NextToken", "nextToken");
 
 /** These actions report a refusal in their result. */
 export async function requireSuccess(request: Promise<Node>): Promise<void> {
@@ -55,7 +52,7 @@ export const createServiceForm: Form = {
 
 export async function editServiceForm(region: string, service: Node): Promise<Form> {
   const ServiceId = service.text("serviceId");
-  const had = (await listAll(region, "DescribeVpcEndpointServicePermissions", "allowedPrincipals", { ServiceId })).map((p) => p.text("principal"));
+  const had = (await ec2Pages(region, "DescribeVpcEndpointServicePermissions", "allowedPrincipals", { ServiceId })).map((p) => p.text("principal"));
   return {
     action: w.editService,
     text: service.text("serviceName"),
@@ -74,7 +71,7 @@ export const createEndpointForm: Form = {
     nameField(),
     {
       kind: "select", name: "service", label: w.service, none: w.noneOffered,
-      choices: async (v) => (await listAll(v.region, "DescribeVpcEndpointServices", "serviceDetailSet")).filter((s) => s.text("owner") !== "amazon")
+      choices: async (v) => (await ec2Pages(v.region, "DescribeVpcEndpointServices", "serviceDetailSet")).filter((s) => s.text("owner") !== "amazon")
         .map((s) => ({ value: s.text("serviceName"), label: `${s.tags()["Name"] ?? s.text("serviceId")} (${s.text("owner")})` })),
     },
     vpcField,

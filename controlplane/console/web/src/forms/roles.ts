@@ -1,7 +1,7 @@
 /** Forms that create, change and delete IAM roles. */
 import { cloud } from "../data/cloud.ts";
 import { callIAM, dependentsOfRole, policyDocument, trustDocument } from "../data/iam.ts";
-import type { Form, Values, Work } from "../parts/form.ts";
+import { labelled, type Form, type Values, type Work } from "../parts/form.ts";
 import { common, policies, roles as w } from "../words/access.ts";
 import { attachFirstPolicy, deleteWithDependents, documentField, editDocument, firstPolicyField } from "./policies.tsx";
 
@@ -33,7 +33,7 @@ export const createRole = (): Form => ({
   text: (v: Values) => w.about[kindOf(v)],
   fields: [
     { kind: "text", name: "name", label: w.name, help: common.nameHelp },
-    { kind: "select", name: "kind", label: w.trusted, initial: "instances", choices: Object.entries(w.kinds).map(([value, label]) => ({ value, label })) },
+    { kind: "select", name: "kind", label: w.trusted, initial: "instances", choices: labelled(w.kinds) },
     { kind: "text", name: "account", label: w.account, initial: cloud.session?.account ?? "", when: (v) => kindOf(v) === "account" },
     { ...documentField(w.trust, forInstances), when: (v) => kindOf(v) === "custom" },
     firstPolicyField(""),

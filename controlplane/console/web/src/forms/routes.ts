@@ -1,21 +1,16 @@
 /** Forms for route tables and their routes. */
 import { ec2, type Node, type Params } from "../data/api.ts";
 import { toCIDR } from "../data/cidr.ts";
-import { describe, ifPermitted, rename, requirePermission, tagged, type Resource } from "../data/resources.ts";
+import { describe, ifPermitted, rename, requirePermission, type Resource } from "../data/resources.ts";
 import { activePeerings, withKind } from "../data/vpc-delete.ts";
 import type { Choice, Form, FormField } from "../parts/form.ts";
 import { net } from "../words/network.ts";
 import { attachedTo } from "./gateways.ts";
-import { instanceChoices, nameField, vpcField } from "./network-fields.ts";
+import { createInVpcForm, instanceChoices, nameField } from "./network-fields.ts";
 
 const w = net.route;
 
-export const createTableForm: Form = {
-  action: net.table.create,
-  regional: true,
-  fields: [nameField(), vpcField],
-  run: (v) => ec2(v.region, "CreateRouteTable", { VpcId: v.text("vpc"), ...tagged("route-table", { Name: v.text("name") }) }),
-};
+export const createTableForm = createInVpcForm(net.table.create, "", "CreateRouteTable", "route-table");
 
 export const renameTableForm = (table: Resource): Form => ({
   action: net.table.rename, fields: [nameField(table.name)], run: (v) => rename(table, v.text("name")),

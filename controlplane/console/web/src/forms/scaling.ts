@@ -1,5 +1,5 @@
 /** Forms that create, edit and delete an Auto Scaling group. */
-import { autoscaling, ec2, pages, type Node } from "../data/api.ts";
+import { autoscaling, ec2, ec2Pages, type Node } from "../data/api.ts";
 import { listTargetGroups } from "../data/balancers.ts";
 import {
   admitBalancers, cpuPolicyOf, createScalingGroup, createTemplate, listTemplates, ownTemplateOf, setTargetCPU, targetCPU, type Sizes, type Template,
@@ -33,7 +33,7 @@ async function imageChoices(v: Values): Promise<Choice[]> {
 /** The types that can run the selected image, smallest first. */
 async function typeChoices(v: Values): Promise<Choice[]> {
   const [types, images] = await Promise.all([
-    pages((more) => ec2(v.region, "DescribeInstanceTypes", more), "instanceTypeSet", "NextToken", "nextToken"),
+    ec2Pages(v.region, "DescribeInstanceTypes", "instanceTypeSet"),
     v.text("image") === "" ? undefined : ec2(v.region, "DescribeImages", { ImageId: [v.text("image")] }),
   ]);
   const arch = images?.text("imagesSet", "item", "architecture");

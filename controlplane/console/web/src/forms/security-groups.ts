@@ -1,11 +1,11 @@
 /** Forms for security groups and network ACLs. */
 import { ec2 } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
-import { tagged, type Resource } from "../data/resources.ts";
+import type { Resource } from "../data/resources.ts";
 import { createSecurityGroup } from "../data/security-groups.ts";
 import type { Form } from "../parts/form.ts";
 import { net } from "../words/network.ts";
-import { choicesInVpc, nameField, vpcField } from "./network-fields.ts";
+import { choicesInVpc, createInVpcForm, deleteForm, vpcField } from "./network-fields.ts";
 
 const w = net.group;
 
@@ -27,17 +27,11 @@ export const changeGroupsForm = (i: Instance): Form => ({
   },
 });
 
-export const createACLForm: Form = {
-  action: net.acl.create,
-  text: net.acl.help,
-  regional: true,
-  fields: [nameField(), vpcField],
-  run: (v) => ec2(v.region, "CreateNetworkAcl", { VpcId: v.text("vpc"), ...tagged("network-acl", { Name: v.text("name") }) }),
-};
+export const createACLForm = createInVpcForm(net.acl.create, net.acl.help, "CreateNetworkAcl", "network-acl");
 
 /** Throws, with the reason, if a subnet uses the ACL. */
 export function deleteACLForm(acl: Resource): Form {
   const subnets = acl.node.list("associationSet").length;
   if (subnets > 0) throw new Error(net.acl.inUse(acl.label, subnets));
-  return { action: net.acl.delete, danger: true, text: net.acl.goes(acl.label), run: () => ec2(acl.region, "DeleteNetworkAcl", { NetworkAclId: acl.id }) };
+  return deleteForm(acl, net.acl, "DeleteNetworkAcl", { NetworkAclId: acl.id });
 }

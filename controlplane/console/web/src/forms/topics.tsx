@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { sns } from "../data/api.ts";
 import { createTopic, subscribe, subscriptionsIn, topicName, type Recipient, type Subscription } from "../data/topics.ts";
-import type { Form, FormField, Values, Work } from "../parts/form.ts";
+import { labelled, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
 import { topics as w } from "../words/monitoring.ts";
 
 /** The fields of a recipient. They follow a select named "to", whose value can be "webhook" or "email". */
@@ -33,7 +33,7 @@ function showProblem(s: Subscription, work: Work): void {
 }
 
 const protocolField: FormField = {
-  kind: "select", name: "to", label: w.protocol, initial: "webhook", choices: Object.entries(w.protocols).map(([value, label]) => ({ value, label })),
+  kind: "select", name: "to", label: w.protocol, initial: "webhook", choices: labelled(w.protocols),
 };
 
 export const newTopic: Form = {

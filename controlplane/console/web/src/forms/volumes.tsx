@@ -1,12 +1,12 @@
 /** The forms that create, attach, detach, resize and restore volumes. */
-import { ec2, type Params } from "../data/api.ts";
+import { ec2, filtered, type Params } from "../data/api.ts";
 import { cloud, type Instance } from "../data/cloud.ts";
 import {
   attachVolume, createVolume, detachVolume, holderOf, isRootDevice, labelOf, listVolumes, replaceRoot, untilAvailable, type Volume,
 } from "../data/volumes.ts";
 import { choicesOf, type Choice, type Form, type FormField, type Values, type Work } from "../parts/form.ts";
-import { natural } from "../words.ts";
 import { volumeWords as w } from "../words/storage.ts";
+import { instancesByID, zonesOf } from "./network-fields.ts";
 
 const nameField: FormField = { kind: "text", name: "name", label: w.name, optional: true };
 
@@ -19,15 +19,9 @@ const shapeFields: readonly FormField[] = [
 
 const shape = (v: Values): Params => ({ Size: v.number("size"), VolumeType: v.text("type"), Iops: v.text("iops") || undefined });
 
-const zonesOf = async (region: string): Promise<Choice[]> =>
-  choicesOf((await ec2(region, "DescribeAvailabilityZones")).list("availabilityZoneInfo").map((z) => z.text("zoneName")));
-
 /** The running and stopped instances that match, as choices. */
-async function instanceChoices(match: (i: Instance) => boolean): Promise<Choice[]> {
-  await cloud.whole();
-  return [...cloud.instances.values()].filter((i) => match(i) && ["running", "stopped", "failed"].includes(i.state))
-    .map((i) => ({ value: i.id, label: i.name === "" ? i.id : `${i.name} (${i.id})` })).sort((a, b) => natural(a.label, b.label));
-}
+const instanceChoices = (match: (i: Instance) => boolean): Promise<Choice[]> =>
+  instancesByID((i) => match(i) && ["running", "stopped", "failed"].includes(i.state));
 
 function chosenInstance(v: Values): Instance {
   const i = cloud.instances.get(v.text("instance"));
@@ -47,7 +41,7 @@ async function createAttached(i: Instance, name: string, params: Params, work: W
 
 export const createVolumeForm: Form = {
   action: w.create, regional: true,
-  fields: [...shapeFields, { kind: "select", name: "zone", label: w.zone, help: w.zoneHelp, choices: (v) => zonesOf(v.region) }],
+  fields: [...shapeFields, { kind: "select", name: "zone", label: w.zone, help: w.zoneHelp, choices: (v) => zonesOf(v.region).then(choicesOf) }],
   run: (v) => createVolume(v.region, v.text("name"), { AvailabilityZone: v.text("zone"), ...shape(v) }),
 };
 
@@ -64,7 +58,7 @@ export const attachToInstanceForm = (i: Instance): Form => ({
   fields: [
     {
       kind: "select", name: "volume", label: w.volume, none: w.noVolumes(i.zone),
-      choices: async () => (await listVolumes(i.region, { "Filter.1.Name": "status", "Filter.1.Value": ["available"] }))
+      choices: async () => (await listVolumes(i.region, filtered({ "status": "available" })))
         .filter((v) => v.zone === i.zone).map((v) => ({ value: v.id, label: `${v.name === "" ? v.id : `${v.name} (${v.id})`}, ${v.size} GiB` })),
     },
     { kind: "check", name: "root", label: w.asRoot, initial: true, when: () => lacksRoot(i) },
@@ -110,7 +104,7 @@ export const restoreVolumeForm = (region: string, snapshots: readonly Choice[], 
       kind: "select", name: "instance", label: w.attachTo, initial: to?.id ?? "",
       choices: async () => [{ value: "", label: w.unattached }, ...await instanceChoices((i) => i.region === region)],
     },
-    { kind: "select", name: "zone", label: w.zone, help: w.zoneHelp, choices: () => zonesOf(region), when: (v) => v.text("instance") === "" },
+    { kind: "select", name: "zone", label: w.zone, help: w.zoneHelp, choices: () => zonesOf(region).then(choicesOf), when: (v) => v.text("instance") === "" },
   ],
   run: (v, work) => {
     const params = { SnapshotId: v.text("snapshot") }, name = v.text("name") || w.restoredName(v.text("snapshot"));

@@ -42,8 +42,7 @@ const keyColumns = [[common.name], ["Type", "p2"], ["Fingerprint", "p3"], [commo
 export function Access(): VNode {
   const [rules = ""] = useAnswer(passwordRules);
   return (
-    <Frame title={words.places.access} command="aws iam list-users">
-      <div class="head"><h1>{words.places.access}</h1></div>
+    <Frame heading title={words.places.access} command="aws iam list-users">
       <List global title={users.title} none={users.none} columns={columns} create={[createUser(rules)]} load={() => principals("User")} />
       <List global title={roles.title} none={roles.none} columns={columns} create={[createRole()]} load={() => principals("Role")} />
       <List title={words.keys.title} none={keyPairs.none} columns={keyColumns} create={keyPairForms} load={keyPairsIn} />

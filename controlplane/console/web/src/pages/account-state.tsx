@@ -7,11 +7,11 @@ import { cloud } from "../data/cloud.ts";
 import type { AccountContents, AccountUsage } from "../data/types.gen.ts";
 import { Losses, Resources, removalForm, resumeForm, stopForm } from "../forms/account-state.tsx";
 import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
 import { Id } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { accountStateWords as w } from "../words/account-state.ts";
 
 async function load(id: string): Promise<(AccountUsage & AccountContents) | undefined> {

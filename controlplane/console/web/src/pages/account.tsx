@@ -1,7 +1,9 @@
 /** One's account: what was done in it, one's password and MFA, its limits, and where one is signed in. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { json, target } from "../data/api.ts";
+import { unlimited } from "../data/accounts.ts";
+import { json } from "../data/api.ts";
+import { lookupEvents, type Details, type Event } from "../data/audit.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import type { ListedSession, Quota } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
@@ -32,9 +34,6 @@ export function Account({ tab }: { tab: string }): VNode {
   );
 }
 
-interface Event { readonly EventId: string; readonly EventName: string; readonly EventTime: number; readonly Username?: string; readonly Resources?: readonly { readonly ResourceName?: string }[]; readonly CloudTrailEvent: string }
-interface Told { readonly errorCode?: string; readonly errorMessage?: string; readonly sourceIPAddress?: string; readonly awsRegion?: string }
-
 /** The audit log of all regions, newest first. */
 function Log(): VNode {
   const c = useCloud();
@@ -46,9 +45,8 @@ function Log(): VNode {
   const look = (tokens: Readonly<Record<string, string>> | null): void => run(async () => {
     const by = /^[A-Z][A-Za-z]+$/.test(find) ? "EventName" : /^[a-z]+-[0-9a-f]{8,}$/.test(find) ? "ResourceName" : "Username";
     const asked = tokens === null ? regions : regions.filter((r) => tokens[r] !== undefined);
-    const got = await Promise.all(asked.map(async (region) => ({ region, ...(await target<{ Events: readonly Event[]; NextToken?: string }>(region, "cloudtrail", "CloudTrail_20131101.LookupEvents", {
-      MaxResults: 50, ...(find === "" ? {} : { LookupAttributes: [{ AttributeKey: by, AttributeValue: find }] }), ...(tokens?.[region] === undefined ? {} : { NextToken: tokens[region] }),
-    })) })));
+    const LookupAttributes = find === "" ? undefined : [{ AttributeKey: by, AttributeValue: find }];
+    const got = await Promise.all(asked.map(async (region) => ({ region, ...(await lookupEvents(region, { LookupAttributes, NextToken: tokens?.[region] })) })));
     const all = new Map([...(tokens === null ? [] : (events ?? [])), ...got.flatMap((g) => g.Events)].map((e) => [e.EventId, e]));
     set([...all.values()].sort((a, b) => b.EventTime - a.EventTime));
     setMore(Object.fromEntries(got.flatMap((g) => (g.NextToken === undefined ? [] : [[g.region, g.NextToken]]))));
@@ -62,15 +60,15 @@ function Log(): VNode {
         <table class="table">
           <thead><tr><th>{w.when}</th><th>{w.what}</th><th class="p2">{w.who}</th><th class="p2">{w.with}</th><th class="p3">{w.from}</th></tr></thead>
           <tbody>{events.map((e) => {
-            const told = JSON.parse(e.CloudTrailEvent) as Told, at = new Date(e.EventTime * 1000);
+            const details = JSON.parse(e.CloudTrailEvent) as Details, at = new Date(e.EventTime * 1000);
             const things = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((r) => r !== "");
             return (
               <tr key={e.EventId}>
                 <td><time title={moment(at)}>{w.ago(since(at))}</time></td>
-                <td class="tall"><span class="row"><Mark is={told.errorCode === undefined ? "done" : "no"} />{told.errorCode !== undefined && <span class="said">{w.refused}</span>}{e.EventName}</span>{told.errorCode !== undefined && <p class="why">{told.errorMessage ?? told.errorCode}</p>}<span class="sub">{e.Username} {things[0]}</span></td>
+                <td class="tall"><span class="row"><Mark is={details.errorCode === undefined ? "done" : "no"} />{details.errorCode !== undefined && <span class="said">{w.refused}</span>}{e.EventName}</span>{details.errorCode !== undefined && <p class="why">{details.errorMessage ?? details.errorCode}</p>}<span class="sub">{e.Username} {things[0]}</span></td>
                 <td class="p2"><span class="name">{e.Username}</span></td>
                 <td class="p2">{things.slice(0, 1).map((t) => (t.startsWith("i-") && cloud.instances.has(t) ? <a class="link" href={`/instances/${t}`}>{cloud.instances.get(t)?.name || t}</a> : <span class="id name" title={t}>{t}</span>))}{things.length > 1 && <span class="faint"> +{count(things.length - 1)}</span>}</td>
-                <td class="p3 quiet">{told.sourceIPAddress}</td>
+                <td class="p3 quiet">{details.sourceIPAddress}</td>
               </tr>
             );
           })}</tbody>
@@ -81,16 +79,14 @@ function Log(): VNode {
   );
 }
 
-/** What is as good as no limit is shown as none. */
-const endless = 1e9;
 const share = (q: Quota): number => (q.used ?? 0) / q.limit;
 const totals: Record<string, string> = { "memory-gib": "GiB of memory", "volume-gib": "GiB of all volumes", "snapshot-gib": "GiB of snapshots" };
 const called = (name: string): string => totals[name] ?? name.replace(/-/g, " ").replace(/\b(vpc|vpn|cidr|acl|ip|nat|gib|vcpu)(s?)\b/gi, (_, w: string, s: string) => ({ gib: "GiB of", vcpu: "vCPU" }[w] ?? w.toUpperCase()) + s).replace(/^[a-z](?!CPU)/, (c) => c.toUpperCase());
 
 const Quotas = (): VNode => (
   <>
-    <List title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < endless || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
-      id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < endless && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= endless ? <span class="faint">{w.none}</span> : count(q.limit)],
+    <List title={w.quotas} none="" columns={[["Name"], [w.used, "num"], [w.share, "p2"], [w.limit, "num"]]} load={async (r) => (await json<Quota[]>(`quotas/${r}`)).filter((q) => q.limit < unlimited || (q.used ?? 0) > 0).sort((a, b) => share(b) - share(a)).map((q): Row => ({
+      id: q.name, actions: [], cells: [<span class="long">{called(q.name)}</span>, q.used === undefined ? "" : count(q.used), q.used !== undefined && q.limit < unlimited && q.limit > 0 ? <span class="amount one"><Meter share={q.used / q.limit} /></span> : "", q.limit >= unlimited ? <span class="faint">{w.none}</span> : count(q.limit)],
     }))} />
     <p class="quiet">{w.highest} {w.ask}</p>
   </>

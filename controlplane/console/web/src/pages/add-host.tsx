@@ -1,8 +1,9 @@
 /** Adding a host: opens the cluster port if necessary, creates a token, and waits for the host. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { done, json } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { createToken, joining, openClusterPort, type Joining } from "../data/joining.ts";
 import type { Host, JoinToken } from "../data/types.gen.ts";
 import { openForm, type Form, type FormField } from "../parts/form.ts";
@@ -54,20 +55,13 @@ function Commands({ server, token }: { server: Joining; token: JoinToken }): VNo
 
 /** Shows whether the host that used a token is up. */
 function Arrival({ token }: { token: string }): VNode {
-  const [seen, setSeen] = useState<{ joined: boolean; host?: Host | undefined }>({ joined: false });
-  const [wrong, setWrong] = useState<unknown>(null);
-  const up = seen.host?.Up === true;
-  useEffect(() => {
-    if (up) return void cloud.refresh();
-    const look = async (): Promise<void> => {
-      const id = (await joining(token)).UsedBy;
-      const hosts = id === "" ? [] : await json<Host[]>("operator/hosts");
-      setSeen({ joined: id !== "", host: hosts.find((h) => h.ID === id) });
-      setWrong(null);
-    };
-    const timer = setInterval(() => void look().catch(setWrong), 1000);
-    return () => clearInterval(timer);
-  }, [token, up]);
-  const text = up ? w.up(seen.host?.Name ?? "") : seen.joined ? w.connecting : w.waiting;
+  const [seen, wrong] = useLoaded(async () => {
+    const id = (await joining(token)).UsedBy;
+    const hosts = id === "" ? [] : await json<Host[]>("operator/hosts");
+    return { joined: id !== "", host: hosts.find((h) => h.ID === id) };
+  }, [token], { keep: true, whileHidden: true, pause: (now) => (now?.host?.Up === true ? null : 1000) });
+  const up = seen?.host?.Up === true;
+  useEffect(() => void (up && cloud.refresh()), [up]);
+  const text = up ? w.up(seen.host?.Name ?? "") : seen?.joined ? w.connecting : w.waiting;
   return <><p role="status"><Condition is={up ? "running" : "pending"}>{text}</Condition></p><ErrorMessage of={wrong} /></>;
 }

@@ -1,6 +1,7 @@
 /** For the home page: what will go wrong if nobody looks, and what was done last. A listing that fails is a warning too. */
 import type { VNode } from "preact";
 import { cloudwatch, ec2, messageOf, target } from "../data/api.ts";
+import { lookupEvents, type Details, type Event } from "../data/audit.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import { useEverywhere } from "../data/everywhere.ts";
 import { When } from "../parts/cells.tsx";
@@ -40,23 +41,6 @@ export function Attention(): VNode | null {
   return <Part title={w.title}><ul class="events">{all.map((x) => <li class="event"><Mark is="warn" /><div><p>{x.to === undefined ? x.text : <a href={x.to}>{x.text}</a>}</p><p class="why">{x.why}</p></div></li>)}</ul></Part>;
 }
 
-interface Event {
-  readonly EventId: string;
-  readonly EventName: string;
-  readonly EventTime: number;
-  readonly Username?: string;
-  readonly Resources?: readonly { readonly ResourceName?: string }[];
-  readonly CloudTrailEvent: string;
-}
-
-interface Details {
-  readonly errorCode?: string;
-  readonly errorMessage?: string;
-  readonly eventSource?: string;
-  readonly userAgent?: string;
-  readonly requestParameters?: { readonly id?: unknown; readonly name?: unknown } | null;
-}
-
 /** Names what an event is about: the operator's target, else its instances, else its first resource. */
 function objectOf(e: Event, details: Details): string {
   const nameOf = (id: string): string => cloud.instances.get(id)?.name || cloud.hosts.find((h) => h.ID === id)?.Name || cloud.fleet.Accounts[id] || id;
@@ -84,10 +68,7 @@ function EventLine({ e }: { e: Event }): VNode {
 const isPageView = (e: Event): boolean =>
   e.EventName === "SendSerialConsoleSSHPublicKey" && (JSON.parse(e.CloudTrailEvent) as Details).userAgent?.startsWith("mica-console") === true;
 
-async function latestIn(region: string): Promise<Event[]> {
-  const got = await target<{ Events: readonly Event[] }>(region, "cloudtrail", "CloudTrail_20131101.LookupEvents", { MaxResults: 50 });
-  return got.Events.filter((e) => !isPageView(e));
-}
+const latestIn = async (region: string): Promise<Event[]> => (await lookupEvents(region)).Events.filter((e) => !isPageView(e));
 
 export function Latest(): VNode | null {
   const most = 6;

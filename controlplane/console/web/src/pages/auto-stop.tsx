@@ -5,10 +5,9 @@ import { cloud, type Instance } from "../data/cloud.ts";
 import { autoStopForm } from "../forms/auto-stop.ts";
 import { useAnswer } from "../parts/answer.ts";
 import { openForm } from "../parts/form.ts";
-import { Field, Part } from "../parts/parts.tsx";
+import { Field, Part, Tick } from "../parts/parts.tsx";
 import { moment } from "../words.ts";
 import { autoStopWords as w } from "../words/auto-stop.ts";
-import { Tick } from "./launch-fields.tsx";
 
 /** Describes the operator's limits. The text is empty if there are none, or if the user may not read them. */
 function useOperatorLimits(): string {

@@ -1,7 +1,7 @@
 /** The cloud's backups: their health, schedule and history. For the operator. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { done, json, quoted } from "../data/api.ts";
+import { operate, quoted } from "../data/api.ts";
 import { useBackups } from "../data/backups.ts";
 import { cloud, useCloud } from "../data/cloud.ts";
 import type { Backup, BackupStatus, BackupVerified } from "../data/types.gen.ts";
@@ -20,15 +20,13 @@ import { BackupContents } from "./backup-contents.tsx";
 type Run = (text: string, work: () => Promise<string>) => void;
 
 async function backUpNow(): Promise<string> {
-  const b = await json<Backup>("operator/backups/now", "POST");
-  done({ command: "mica backup now" });
+  const b = await operate<Backup>("backup now", "POST", "backups/now");
   if (b.state !== "complete") throw new Error(w.notComplete(b.id, b.state, b.reasons ?? []));
   return w.backedUp(b.id, b.volumes, b.images, b.buckets ?? 0); // a leader of an older release counts no buckets
 }
 
 async function verify(id: string): Promise<string> {
-  const { bytes } = await json<BackupVerified>(`operator/backups/verify?volume=${id}`, "POST");
-  done({ command: `mica backup verify ${id}` });
+  const { bytes } = await operate<BackupVerified>(`backup verify ${id}`, "POST", `backups/verify?volume=${id}`);
   return w.verified(id, bytes);
 }
 
@@ -131,7 +129,7 @@ function Overview(): VNode {
       <div class="head"><h1>{w.title}</h1></div>
       <ErrorMessage of={failure} />
       {c.session?.operator !== true && <p>{accountWords.operatorOnly}</p>}
-      {state !== null && (
+      {state !== undefined && (
         <div class="empty">
           <h2>{w.never}</h2><p>{w.about}</p>
           <button class="btn main" onClick={() => openForm(scheduleForm(state))}>{w.turnOn}…</button>

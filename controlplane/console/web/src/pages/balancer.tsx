@@ -8,12 +8,12 @@ import {
   addListenerForm, addressTypeForm, addTargetsForm, clientAddressForm, deleteBalancerForm, healthCheckForm, removeListenerForm,
 } from "../forms/balancers.ts";
 import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
 import { instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
 import { Status } from "../parts/status.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { net } from "../words/network.ts";
 import { link } from "../words/privatelink.ts";
 import { balancing as w } from "../words/scaling.ts";

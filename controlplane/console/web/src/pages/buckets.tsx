@@ -43,8 +43,7 @@ export function Buckets({ bucket, tab }: { bucket: string; tab: string }): VNode
   const at = { bucket, tab, prefix: useRoute().searchParams.get("prefix") ?? "" };
   if (bucket === "") {
     return (
-      <Frame title={words.places.buckets} command="aws s3 ls">
-        <div class="head"><h1>{words.places.buckets}</h1></div>
+      <Frame heading title={words.places.buckets} command="aws s3 ls">
         <Uploads />
         <List global title={w.title} none={w.none} create={[createBucket]} load={bucketRows} columns={[[w.name], [w.region, "p2"], [w.created, "p2"]]} />
       </Frame>

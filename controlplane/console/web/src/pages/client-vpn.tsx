@@ -7,12 +7,13 @@ import { describe, labelsOf, type Resource } from "../data/resources.ts";
 import {
   addRouteForm, addRuleForm, associateForm, call, createEndpointForm, deleteEndpointForm, editEndpointForm, partsOf, revocationsForm,
 } from "../forms/client-vpn.ts";
+import { useResource } from "../parts/answer.ts";
 import { Id, Link, When } from "../parts/cells.tsx";
 import { openForm } from "../parts/form.ts";
 import { List, formAction, type Action, type Row } from "../parts/list.tsx";
 import { ErrorMessage, useWork } from "../parts/parts.tsx";
+import { resourceRows } from "../parts/resource-rows.ts";
 import { Status } from "../parts/status.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { vpn as w } from "../words/client-vpn.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
@@ -24,14 +25,11 @@ function State({ of }: { of: Node }): VNode {
 
 const addressOf = ({ node }: Resource): string => `${node.text("dnsName")}:${node.text("vpnPort")} (${node.text("transportProtocol")})`;
 
-async function endpointRows(region: string): Promise<Row[]> {
-  const [endpoints, label] = await Promise.all([describe(region, "clientVpn"), labelsOf(region, "vpc")]);
-  return endpoints.map((e) => ({
-    id: e.id,
-    cells: [<Link to={`/network/${e.id}`} name={e.label} />, <State of={e.node} />, addressOf(e), label(e.node.text("vpcId")), e.node.text("clientCidrBlock")],
-    actions: [formAction(net.delete, () => deleteEndpointForm(e))],
-  }));
-}
+const endpointRows = resourceRows("clientVpn", (e, label) => ({
+  id: e.id,
+  cells: [<Link to={`/network/${e.id}`} name={e.label} />, <State of={e.node} />, addressOf(e), label(e.node.text("vpcId")), e.node.text("clientCidrBlock")],
+  actions: [formAction(net.delete, () => deleteEndpointForm(e))],
+}));
 
 export const ClientVpns = (): VNode => (
   <List
@@ -81,8 +79,7 @@ const connectionRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, 
 });
 
 export function ClientVpn({ id }: { id: string }): VNode {
-  const [e, failure] = useResource(async () =>
-    (await Promise.all(cloud.regions.map((region) => describe(region, "clientVpn", { "endpoint-id": id })))).flat()[0]);
+  const [e, failure] = useResource(async () => (await cloud.inAllRegions((r) => describe(r, "clientVpn", { "endpoint-id": id })))[0]);
   const [, wrong, run] = useWork();
   if (e === null) return <p>{words.rules.missing(id)}</p>;
   if (e === undefined) return <ErrorMessage of={failure} />;

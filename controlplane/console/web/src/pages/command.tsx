@@ -2,12 +2,12 @@
 import type { VNode } from "preact";
 import { listed, type Command, type Invocation, type Package, type Patch } from "../data/commands.ts";
 import { runDocument, runShell } from "../forms/commands.ts";
+import { useResource } from "../parts/answer.ts";
 import { Called, instance } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { commandWords as w } from "../words/commands.ts";
 
 const shapes: Readonly<Record<string, "running" | "failed" | "stopped">> = {

@@ -81,8 +81,7 @@ const Lists = (): VNode => (
 export function Commands({ region, id }: { region: string; id: string }): VNode {
   const Page = id.startsWith("i-") ? ManagedInstancePage : CommandPage;
   return (
-    <Frame title={words.places.commands} command="aws ssm list-commands">
-      <div class="head"><h1>{words.places.commands}</h1></div>
+    <Frame heading title={words.places.commands} command="aws ssm list-commands">
       {id === "" ? <Lists /> : <Page region={region} id={id} />}
     </Frame>
   );

@@ -10,8 +10,7 @@ export function CostsFrame({ command, children }: { command: string; children: C
   const here = useRoute().pathname;
   const tabs = Object.entries(w.tabs);
   return (
-    <Frame title={words.places.costs} command={command}>
-      <div class="head"><h1>{words.places.costs}</h1></div>
+    <Frame heading title={words.places.costs} command={command}>
       <nav class="tabs" aria-label={words.places.costs}>
         {tabs.map(([path, name]) => <a key={path} href={path} {...(path === here ? { "aria-current": "page" as const } : {})}>{name}</a>)}
       </nav>

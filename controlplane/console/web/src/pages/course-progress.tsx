@@ -2,9 +2,9 @@
 import type { VNode } from "preact";
 import { listProgress } from "../data/course.ts";
 import type { ExerciseProgress } from "../data/types.gen.ts";
+import { useResource } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { since } from "../words.ts";
 import { courseWords } from "../words/course.ts";
 

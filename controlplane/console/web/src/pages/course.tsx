@@ -2,13 +2,12 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
-import { checkStep, getExercise, getHostView, listExercises } from "../data/course.ts";
-import type { Block, Panel, Result, Section, Step } from "../data/course.ts";
+import { checkStep, getExercise, getHostView, listExercises, type Block, type Panel, type Result, type Section, type Step } from "../data/course.ts";
 import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Copy, Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
-import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { courseWords as w } from "../words/course.ts";
 

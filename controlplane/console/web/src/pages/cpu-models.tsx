@@ -1,18 +1,17 @@
 /** The CPU model of each zone, on the Hosts page. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import { done, json, quoted } from "../data/api.ts";
 import { cloud } from "../data/cloud.ts";
 import type { CPUModelGroup } from "../data/types.gen.ts";
+import { useResource } from "../parts/answer.ts";
 import { choicesOf, openForm, type Form } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { cpuWords as w } from "../words/migration.ts";
 
 const special = [{ value: "auto", label: w.auto }, { value: "current", label: w.current }, { value: "host", label: w.host }];
 
-function modelForm(g: CPUModelGroup, changed: () => void): Form {
+function modelForm(g: CPUModelGroup): Form {
   const names = new Set(cloud.hosts.filter((h) => g.Hosts?.includes(h.Name)).flatMap((h) => h.Processor?.Models.split(" ") ?? []));
   names.delete("");
   return {
@@ -27,18 +26,11 @@ function modelForm(g: CPUModelGroup, changed: () => void): Form {
       await json("operator/cpu-models", "PUT", { zone: g.Zone, vendor: g.Vendor, model, features });
       const more = features.length > 0 ? ` --feature ${quoted(features.join(","))}` : "";
       done({ command: `mica host cpu-model set ${quoted(g.Zone)} ${quoted(model)} --vendor ${quoted(g.Vendor)}${more}` });
-      changed();
     },
   };
 }
 
-/** A change of the key loads the table again. */
-export function CPUModels(): VNode {
-  const [round, setRound] = useState(0);
-  return <Table key={round} changed={() => setRound((n) => n + 1)} />;
-}
-
-function Table({ changed }: { changed: () => void }): VNode | null {
+export function CPUModels(): VNode | null {
   const [groups, failure] = useResource(() => json<readonly CPUModelGroup[]>("operator/cpu-models"), true);
   if (failure !== null) return <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   if (groups === undefined || groups === null || groups.length === 0) return null;
@@ -56,7 +48,7 @@ function Table({ changed }: { changed: () => void }): VNode | null {
               <p class="why">{g.Reason}</p>
               {g.Notes?.map((n) => <p key={n.Text} class="why">{n.Text}</p>)}
             </td>
-            <td class="num"><button class="btn small" onClick={() => openForm(modelForm(g, changed))}>{w.change}…</button></td>
+            <td class="num"><button class="btn small" onClick={() => openForm(modelForm(g))}>{w.change}…</button></td>
           </tr>
         ))}</tbody>
       </table>

@@ -1,7 +1,8 @@
 /** The rows of an instance's details that are changed in a dialog: size, IAM role and user data. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { cloud, type Instance } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { describeInstance, profileIn, userDataOf } from "../data/instance-settings.ts";
 import { listSizes, sizeText } from "../data/sizes.ts";
 import { hardwareForm } from "../forms/cds.ts";
@@ -11,17 +12,6 @@ import { ErrorMessage, useWork } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { hardwareWords } from "../words/cds.ts";
 import { settingWords as w } from "../words/instance-settings.ts";
-
-/** Loads a value again whenever one of `keys` changes. The value is null until then, and after a failure. */
-function useLoaded<T>(load: () => Promise<T>, keys: readonly unknown[]): [T | null, failure: unknown] {
-  const [result, set] = useState<[T | null, unknown]>([null, null]);
-  useEffect(() => {
-    let current = true;
-    load().then((value) => current && set([value, null]), (e: unknown) => current && set([null, e]));
-    return () => void (current = false);
-  }, keys);
-  return result;
-}
 
 /** A button that prepares a form and opens it. It is disabled while the instance starts or stops. */
 function Change({ i, label, form }: { i: Instance; label: string; form: () => Promise<Form> }): VNode | null {
@@ -54,7 +44,7 @@ export function HardwareSetting({ i }: { i: Instance }): VNode {
     <>
       <dt>{hardwareWords.label}</dt>
       <dd class="setting">
-        {described !== null && (
+        {described !== undefined && (
           <>
             {hardwareWords[now]}{notes.length > 0 && <span class="quiet">{notes.join(", ")}</span>}
             <Change i={i} label={hardwareWords.open} form={async () => hardwareForm(i, next, described.text("architecture") === "arm64")} />
@@ -72,7 +62,7 @@ export function RoleSetting({ i }: { i: Instance }): VNode {
     <>
       <dt>{w.role.profile}</dt>
       <dd class="setting">
-        {profile !== null && <>{profile || w.none}<Change i={i} label={w.role.open} form={() => roleForm(i, profile)} /></>}
+        {profile !== undefined && <>{profile || w.none}<Change i={i} label={w.role.open} form={() => roleForm(i, profile)} /></>}
         <ErrorMessage of={failure} />
       </dd>
     </>
@@ -88,11 +78,11 @@ export function UserDataSetting({ i }: { i: Instance }): VNode {
     <>
       <dt>{w.userData.label}</dt>
       <dd class="setting">
-        {data !== null && (data.bytes === 0 ? w.none : <>{w.userData.bytes(data.bytes)}{toggle}</>)}
-        {data !== null && <Change i={i} label={w.userData.open} form={() => userDataForm(i)} />}
+        {data !== undefined && (data.bytes === 0 ? w.none : <>{w.userData.bytes(data.bytes)}{toggle}</>)}
+        {data !== undefined && <Change i={i} label={w.userData.open} form={() => userDataForm(i)} />}
         <ErrorMessage of={failure} />
       </dd>
-      {shown && data !== null && data.bytes > 0 && <dd class="whole"><pre class="out" tabIndex={0}>{data.text ?? w.userData.binary}</pre></dd>}
+      {shown && data !== undefined && data.bytes > 0 && <dd class="whole"><pre class="out" tabIndex={0}>{data.text ?? w.userData.binary}</pre></dd>}
     </>
   );
 }

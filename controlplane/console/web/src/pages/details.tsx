@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { confirm } from "../parts/form.ts";
-import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useSubmit, useWork } from "../parts/parts.tsx";
 import { moment, words } from "../words.ts";
 import { settingWords } from "../words/instance-settings.ts";
 import { AutoStopSetting } from "./auto-stop.tsx";
@@ -65,17 +65,15 @@ export function Details({ i }: { i: Instance }): VNode {
   const c = useCloud();
   const [typed, setTyped] = useState("");
   const [to, setTo] = useState("");
-  const [busy, wrong, run] = useWork();
   const tag = (key: string) => (value: string) => ec2(i.region, "CreateTags", { ResourceId: [i.id], "Tag.1.Key": key, "Tag.1.Value": value });
   const untag = (key: string): void => confirm({ action: w.removeTag, text: w.tagGoes(key), run: () => ec2(i.region, "DeleteTags", { ResourceId: [i.id], "Tag.1.Key": key }) });
   const move = (host: string): Promise<void> => json(`operator/instances/${i.id}/migrate?to=${encodeURIComponent(host)}`, "POST").then(() => setTo(host));
   const host = (): string => c.hosts.find((h) => h.ID === c.hostOf.get(i.id))?.Name ?? "";
   const near = c.hosts.filter((h) => h.Zone === i.zone && h.Up).map((h) => h.Name);
-  const add = (e: SubmitEvent): void => {
-    e.preventDefault();
+  const [busy, wrong, add] = useSubmit(() => {
     const [key = "", ...value] = typed.split("=");
-    run(() => tag(key)(value.join("=")).then(() => setTyped("")));
-  };
+    return tag(key)(value.join("=")).then(() => setTyped(""));
+  });
   return (
     <Part title={words.instance.facts} more={<a class="push" href={`/launch?like=${i.id}`}>{settingWords.launchLike}</a>}>
       <dl class="facts details">

@@ -1,36 +1,19 @@
 /** Host devices on the hosts page, in the launch form and in an instance's details. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { cloud, type Instance } from "../data/cloud.ts";
+import { cloud, useCloud, type Instance } from "../data/cloud.ts";
 import { changeDevice, devicesInTags, grantedDevices, listInventory } from "../data/devices.ts";
 import { accountName } from "../data/fleet-search.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { Device } from "../data/types.gen.ts";
 import { addDeviceForm, instanceDevicesForm, removeDeviceForm, wipedForm } from "../forms/devices.ts";
 import { FormButton } from "../parts/form-button.tsx";
 import { openForm } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
-import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, Tick, useWork } from "../parts/parts.tsx";
 import { deviceWords as w } from "../words/devices.ts";
 
 /** The live stream has no events for devices, so the inventory is polled. */
 const pollMillis = 3000;
-
-function useInventory(): [devices: readonly Device[] | null, failure: unknown, reload: () => void] {
-  const [[devices, failure], set] = useState<[readonly Device[] | null, unknown]>([null, null]);
-  const [round, setRound] = useState(0);
-  const reload = (): void => setRound((n) => n + 1);
-  useEffect(() => {
-    let current = true, timer = 0;
-    void listInventory()
-      .then((all) => current && set([all, null]), (e: unknown) => current && set(([known]) => [known, e]))
-      .then(() => { if (current) timer = window.setTimeout(reload, pollMillis); });
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [round]);
-  return [devices, failure, reload];
-}
 
 function State({ d }: { d: Device }): VNode {
   const text = w.states[d.state] ?? d.state;
@@ -39,11 +22,11 @@ function State({ d }: { d: Device }): VNode {
   return <Condition is={mark}>{text}</Condition>;
 }
 
-function Line({ d, reload }: { d: Device; reload: () => void }): VNode {
+function Line({ d }: { d: Device }): VNode {
   const [busy, wrong, run] = useWork();
   const unused = d.state !== "in-use" && d.state !== "releasing";
   const wipeable = unused && d.used_by !== undefined && d.account === undefined && d.no_wipe !== true;
-  const toggle = (): void => run(() => changeDevice(d, d.disabled === true ? "enable" : "disable").then(reload));
+  const toggle = (): void => run(() => changeDevice(d, d.disabled === true ? "enable" : "disable").then(() => cloud.refresh()));
   const user = d.instance === undefined ? accountName(d.used_by ?? "") : cloud.fleet.Instances.find((i) => i.ID === d.instance)?.Name || d.instance;
   return (
     <tr>
@@ -53,9 +36,9 @@ function Line({ d, reload }: { d: Device; reload: () => void }): VNode {
       <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<ErrorMessage of={wrong} /></td>
       <td class="p3">{user}</td>
       <td class="num"><span class="row">
-        {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d, reload))}>{w.wiped.label}…</button>}
+        {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d))}>{w.wiped.label}…</button>}
         <button class="btn small p2" disabled={busy} onClick={toggle}>{d.disabled === true ? w.enable : w.disable}</button>
-        {unused && <button class="btn small p2" onClick={() => openForm(removeDeviceForm(d, reload))}>{w.remove.label}…</button>}
+        {unused && <button class="btn small p2" onClick={() => openForm(removeDeviceForm(d))}>{w.remove.label}…</button>}
       </span></td>
     </tr>
   );
@@ -63,15 +46,16 @@ function Line({ d, reload }: { d: Device; reload: () => void }): VNode {
 
 /** The operator's inventory. */
 export function Inventory(): VNode {
-  const [devices, failure, reload] = useInventory(), c = w.columns;
+  const [devices, failure] = useLoaded(listInventory, [useCloud().refreshed], { keep: true, pause: () => pollMillis, whileHidden: true });
+  const c = w.columns;
   return (
-    <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={() => addDeviceForm(reload)} /></span>}>
+    <Part title={w.title} more={<span class="push"><FormButton label={w.add.action} form={addDeviceForm} /></span>}>
       <ErrorMessage of={failure} />
       {devices?.length === 0 && <p class="quiet">{w.none}</p>}
-      {devices !== null && devices.length > 0 && (
+      {devices !== undefined && devices.length > 0 && (
         <table class="table devices">
           <thead><tr><th>{c.device}</th><th class="p2">{c.host}</th><th>{c.class}</th><th>{c.state}</th><th class="p3">{c.user}</th><td /></tr></thead>
-          <tbody>{devices.map((d) => <Line key={`${d.host}/${d.id}`} d={d} reload={reload} />)}</tbody>
+          <tbody>{devices.map((d) => <Line key={`${d.host}/${d.id}`} d={d} />)}</tbody>
         </table>
       )}
     </Part>
@@ -79,16 +63,8 @@ export function Inventory(): VNode {
 }
 
 /** The devices that are granted to this account. The list is empty while it loads, and for a user who may not see it. */
-function useGranted(region: string): readonly string[] {
-  const [granted, set] = useState<readonly string[]>([]);
-  useEffect(() => {
-    let current = true;
-    set([]);
-    if (region !== "") grantedDevices(region).then((names) => current && set(names), () => {});
-    return () => void (current = false);
-  }, [region]);
-  return granted;
-}
+const useGranted = (region: string): readonly string[] =>
+  useLoaded(async () => (region === "" ? [] : grantedDevices(region)), [region], { clear: true })[0] ?? [];
 
 /** The launch form's section, which is shown only to accounts with grants. */
 export function DeviceFields({ region, chosen, set }: { region: string; chosen: readonly string[]; set: (names: string[]) => void }): VNode | null {
@@ -97,11 +73,7 @@ export function DeviceFields({ region, chosen, set }: { region: string; chosen: 
   return (
     <Part title={w.title}>
       {names.map((name) => (
-        <label key={name} class="row">
-          <input type="checkbox" class="check" checked={chosen.includes(name)}
-            onChange={(e) => set(e.currentTarget.checked ? [...chosen, name] : chosen.filter((other) => other !== name))} />
-          {name}
-        </label>
+        <Tick key={name} label={name} on={chosen.includes(name)} set={(on) => set(on ? [...chosen, name] : chosen.filter((other) => other !== name))} />
       ))}
       <p class="why">{w.launchHelp}</p>
     </Part>

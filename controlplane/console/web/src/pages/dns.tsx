@@ -3,11 +3,11 @@ import type { VNode } from "preact";
 import { ignoring, type Node } from "../data/api.ts";
 import { get, listChecks, listRecords, listZones, policyOf, post, readable, remove, replaceRecord, targetOf, valuesOf, zoneOf, type Zone } from "../data/dns.ts";
 import { associateVPC, editRecord, newCheck, newRecord, newZone } from "../forms/dns.ts";
+import { useResource } from "../parts/answer.ts";
 import { Called, Id, Link } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { dnsWords as w } from "../words/dns.ts";
 

@@ -1,47 +1,37 @@
 /** The encryption of the tunnels between hosts, on the Hosts page. */
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
-import { done, json } from "../data/api.ts";
+import { json, operate } from "../data/api.ts";
+import { cloud } from "../data/cloud.ts";
 import type { Encryption as State, HostEncryption } from "../data/types.gen.ts";
+import { useResource } from "../parts/answer.ts";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { encryptionWords as w } from "../words/encryption.ts";
 
 const day = 86400;
 const daysOf = (s: State): number => Math.round((s.RotateEverySeconds / day) * 100) / 100;
 
-async function change(body: object, command: string, changed: () => void): Promise<void> {
-  await json("operator/encryption", "PUT", body);
-  done({ command: `mica encryption ${command}` });
-  changed();
-}
+const change = (body: object, command: string): Promise<void> => operate(`encryption ${command}`, "PUT", "encryption", body);
 
-const onForm = (now: State, changed: () => void): Form => ({
+const onForm = (now: State): Form => ({
   action: w.turnOn,
   text: w.turnOnText,
   fields: [{ kind: "number", name: "days", label: w.every, help: w.everyHelp, min: 0, max: 3650, step: "any", initial: daysOf(now) }],
   run: (v) => {
     const hours = Math.round(v.number("days") * 24);
-    return change({ enabled: true, rotate_every_seconds: hours * 3600 }, `on --rotate-every ${hours}h`, changed);
+    return change({ enabled: true, rotate_every_seconds: hours * 3600 }, `on --rotate-every ${hours}h`);
   },
 });
 
-const offForm = (changed: () => void): Form => ({ action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }, "off", changed) });
+const offForm: Form = { action: w.turnOff, text: w.turnOffText, fields: [], run: () => change({ enabled: false }, "off") };
 
 function Status({ of }: { of: HostEncryption }): VNode {
   if (of.Problem !== "") return <Condition is="failed">{of.Problem}</Condition>;
   return of.Up ? <Condition is="running">{of.Userspace ? w.userspace : w.ok}</Condition> : <Condition is="stopped">{w.down}</Condition>;
 }
 
-/** A change of the key loads the section again. */
-export function Encryption(): VNode {
-  const [round, setRound] = useState(0);
-  return <Section key={round} changed={() => setRound((n) => n + 1)} />;
-}
-
-function Section({ changed }: { changed: () => void }): VNode | null {
+export function Encryption(): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/encryption"), true);
   const [busy, wrong, run] = useWork();
   if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
@@ -49,8 +39,8 @@ function Section({ changed }: { changed: () => void }): VNode | null {
   return (
     <Part title={w.title} more={
       <span class="push row wrap">
-        {state.State === "on" && <button class="btn small" disabled={busy} onClick={() => run(() => change({ rotate: true }, "rotate", changed))}>{w.rotate}</button>}
-        <button class="btn small" onClick={() => openForm(enabled ? offForm(changed) : onForm(state, changed))}>{enabled ? w.turnOff : w.turnOn}…</button>
+        {state.State === "on" && <button class="btn small" disabled={busy} onClick={() => run(() => change({ rotate: true }, "rotate").then(() => cloud.refresh()))}>{w.rotate}</button>}
+        <button class="btn small" onClick={() => openForm(enabled ? offForm : onForm(state))}>{enabled ? w.turnOff : w.turnOn}…</button>
       </span>
     }>
       <ErrorMessage of={wrong ?? failure} />

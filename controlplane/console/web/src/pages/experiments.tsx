@@ -8,12 +8,12 @@ import {
 } from "../data/experiments.ts";
 import { createFromJSON, createTemplate, editTemplate, startForm } from "../forms/experiments.ts";
 import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
 import { Called, Link, When, instance } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { go, useRoute } from "../parts/route.ts";
-import { useResource } from "../parts/use-resource.ts";
 import { natural, words } from "../words.ts";
 import { experimentWords as w } from "../words/experiments.ts";
 
@@ -114,8 +114,7 @@ function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
 export function Experiments({ region }: { region: string }): VNode {
   const id = useRoute().searchParams.get("id");
   return (
-    <Frame title={words.places.experiments} command={`mica experiment ${id === null ? "list" : `show ${quoted(id)} --region ${quoted(region)}`}`}>
-      <div class="head"><h1>{words.places.experiments}</h1></div>
+    <Frame heading title={words.places.experiments} command={`mica experiment ${id === null ? "list" : `show ${quoted(id)} --region ${quoted(region)}`}`}>
       {id !== null ? <ExperimentPage key={`${region} ${id}`} region={region} id={id} /> : (
         <>
           <List title={w.templates} none={w.noTemplates} create={[createTemplate, createFromJSON]} load={templateRows}

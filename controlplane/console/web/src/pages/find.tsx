@@ -1,17 +1,18 @@
 /** What the search box finds: anything by its id, name, address or tags, and what can be done. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { autoscaling, cloudwatch, ec2, elb, iam, pages, type Node } from "../data/api.ts";
 import { matching, useCloud, type Cloud } from "../data/cloud.ts";
+import { succeeded } from "../data/everywhere.ts";
 import { accountName, searchFleet } from "../data/fleet-search.ts";
 import { fleetLink } from "../data/fleet.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { FleetInstance } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Id, Link } from "../parts/cells.tsx";
 import { filterOf } from "../parts/list.tsx";
 import { useRoute } from "../parts/route.ts";
-import { hasWords } from "../parts/sheet.tsx";
-import { words } from "../words.ts";
+import { hasWords, words } from "../words.ts";
 import { accountWords } from "../words/accounts.ts";
 
 const w = words.finding, k = w.kinds;
@@ -64,12 +65,10 @@ const most = 10;
 export function Find(): VNode {
   const c = useCloud();
   const text = useRoute().searchParams.get("q") ?? "";
-  const [others, set] = useState<readonly Hit[] | null>(null);
   const regions = c.regions;
   useEffect(() => void c.operator(), [text]);
-  useEffect(() => { // what somebody may not list is not found
-    void Promise.allSettled([...regions.flatMap(inRegion), ...regions.slice(0, 1).flatMap(inAccount)]).then((got) => set(got.flatMap((g) => (g.status === "fulfilled" ? g.value : []))));
-  }, [regions.join(" "), text]);
+  const load = (): Promise<Hit[]> => succeeded([...regions.flatMap(inRegion), ...regions.slice(0, 1).flatMap(inAccount)]); // what somebody may not list is not found
+  const [others] = useLoaded(load, [regions.join(" "), text]);
   const has = hasWords(text), counts = new Map<string, number>();
   const instances = matching([...c.instances.values()], text);
   const everyones = searchFleet(c.fleet.Instances, text), foreign = everyones.filter((i) => i.Account !== c.session?.account);
@@ -98,7 +97,7 @@ export function Find(): VNode {
           <tbody>{shown.map((h) => <tr key={h.kind + h.id + h.to}><td><Link to={h.to} name={h.name} /></td><td class="quiet">{h.kind}</td><td class="p2 wide cut">{h.id !== h.name && <Id of={h.id} />}</td></tr>)}</tbody>
         </table>
       )}
-      <p class="quiet" role="status">{others === null ? w.looking : found.length === 0 ? w.none : found.length > shown.length ? w.more(found.length - shown.length) : ""}</p>
+      <p class="quiet" role="status">{others === undefined ? w.looking : found.length === 0 ? w.none : found.length > shown.length ? w.more(found.length - shown.length) : ""}</p>
     </Frame>
   );
 }

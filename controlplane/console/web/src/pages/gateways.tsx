@@ -7,33 +7,28 @@ import {
 } from "../forms/gateways.ts";
 import { Called, Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { resourceRows } from "../parts/resource-rows.ts";
 import { Status } from "../parts/status.tsx";
 import { ipv6Words } from "../words/ipv6.ts";
 import { net } from "../words/network.ts";
 
-async function internetRows(region: string): Promise<Row[]> {
-  const [gateways, label] = await Promise.all([describe(region, "internet"), labelsOf(region, "vpc")]);
-  return gateways.map((g) => {
-    const vpc = label(attachedTo(g));
-    return {
-      id: g.id,
-      cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, vpc || net.internet.detached],
-      actions: [
-        vpc === "" ? formAction(net.internet.attach, () => attachGatewayForm(g)) : formAction(net.internet.detach, () => detachGatewayForm(g, vpc)),
-        formAction(net.delete, () => deleteInternetGatewayForm(g, vpc)),
-      ],
-    };
-  });
-}
-
-async function egressRows(region: string): Promise<Row[]> {
-  const [gateways, label] = await Promise.all([describe(region, "egress"), labelsOf(region, "vpc")]);
-  return gateways.map((g) => ({
+const internetRows = resourceRows("internet", (g, label) => {
+  const vpc = label(attachedTo(g));
+  return {
     id: g.id,
-    cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, label(attachedTo(g))],
-    actions: [formAction(net.delete, () => deleteEgressGatewayForm(g))],
-  }));
-}
+    cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, vpc || net.internet.detached],
+    actions: [
+      vpc === "" ? formAction(net.internet.attach, () => attachGatewayForm(g)) : formAction(net.internet.detach, () => detachGatewayForm(g, vpc)),
+      formAction(net.delete, () => deleteInternetGatewayForm(g, vpc)),
+    ],
+  };
+});
+
+const egressRows = resourceRows("egress", (g, label) => ({
+  id: g.id,
+  cells: [<Called name={g.name} id={g.id} />, <Id of={g.id} />, label(attachedTo(g))],
+  actions: [formAction(net.delete, () => deleteEgressGatewayForm(g))],
+}));
 
 async function natRows(region: string): Promise<Row[]> {
   const [gateways, label] = await Promise.all([describe(region, "nat"), labelsOf(region, "vpc", "subnet")]);

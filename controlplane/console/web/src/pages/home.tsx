@@ -134,7 +134,7 @@ const Down = ({ h }: { h: Host }): VNode => (
   <li class="event"><Mark is={h.Up ? "warn" : "failed"} /><div><p><a class="name" href="/hosts"><b>{h.Name}</b></a> {h.Up ? "is not accepting new instances" : `${words.home.down} for ${since(new Date(h.UpChanged))}`}</p><p class="why">{h.Trouble || plural(h.Guests, "instance")}</p></div></li>
 );
 
-export function Room({ h }: { h: Host }): VNode {
+function Room({ h }: { h: Host }): VNode {
   const free = Math.max(0, h.MemoryMiB - h.UsedMemoryMiB) / 1024;
   return <li class="room"><a class="cut" href="/hosts" title={h.Name}>{h.Name}</a><Meter share={h.MemoryMiB === 0 ? 0 : h.UsedMemoryMiB / h.MemoryMiB} /><span class="num">{h.Draining ? (h.Guests === 0 ? "drained" : "draining") : `${free.toFixed(free < 10 ? 1 : 0)} GiB free`}</span></li>;
 }

@@ -1,11 +1,11 @@
 /** What an instance is made of, layer by layer, each with the command that shows the same on its host. For the operator. */
 import type { ComponentChildren, VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { InstanceExplanation } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Command, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Command, ErrorMessage } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
 import { words } from "../words.ts";
 import { Log } from "./log.tsx";
@@ -22,7 +22,7 @@ interface OnHost {
 }
 
 /** A text with one name marked wherever it occurs. */
-export function Thread({ text, name }: { text: string; name: string }): VNode {
+function Thread({ text, name }: { text: string; name: string }): VNode {
   if (name === "") return <>{text}</>;
   const parts = text.split(name);
   return <>{parts.map((p, n) => <>{p}{n < parts.length - 1 && <span class="thread">{name}</span>}</>)}</>;
@@ -33,11 +33,9 @@ function Layer({ n, title, what, children }: { n: number; title: string; what: C
 }
 
 export function Hood({ i }: { i: Instance }): VNode {
-  const [e, setExplanation] = useState<InstanceExplanation | null>(null);
-  const [, wrong, run] = useWork();
+  const [e, wrong] = useLoaded(() => json<InstanceExplanation>(`operator/instances/${i.id}`), [i], { keep: true });
   const follow = useRoute().searchParams.get("follow") ?? "";
-  useEffect(() => run(async () => setExplanation(await json<InstanceExplanation>(`operator/instances/${i.id}`))), [i]);
-  if (e === null) return <ErrorMessage of={wrong} />;
+  if (e === undefined) return <ErrorMessage of={wrong} />;
   const boot = e.Boots?.at(-1), on = e.OnHost as OnHost | undefined, net = on?.network ?? [];
   const tap = net.find((o) => o.Kind === "tap")?.Name;
   const names: readonly (readonly [string, string | undefined])[] = [[w.port, tap], ["MAC", e.Interfaces?.[0]?.MAC], [w.address, i.address], [w.interface, e.Interfaces?.[0]?.ID], [w.instance, i.id]];

@@ -1,8 +1,9 @@
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { json, quoted } from "../data/api.ts";
 import { useCluster } from "../data/cluster.ts";
 import { fleetLink, useFleet } from "../data/fleet.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { Host, HostDetail } from "../data/types.gen.ts";
 import { changeHost, drainForm, drainedFrom, startDrainedForm } from "../forms/hosts.ts";
 import { Frame } from "../frame.tsx";
@@ -48,25 +49,17 @@ export function Hosts(): VNode {
   );
 }
 
-/** Asks the operator's API once, for a dialog. */
-function useAsked<T>(path: string, method = "GET"): [T | null, unknown] {
-  const [got, set] = useState<T | null>(null);
-  const [, wrong, run] = useWork();
-  useEffect(() => run(async () => set(await json<T>(`operator/${path}`, method))), [path]);
-  return [got, wrong];
-}
-
 /** doctor.Check, which the server passes on unread. The import rules keep the generator from importing it. */
 interface Check { readonly name: string; readonly status: "PASS" | "WARN" | "FAIL"; readonly detail: string; readonly fix?: string }
 
 function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
-  const [checks, wrong] = useAsked<readonly Check[]>(`hosts/${h.ID}/doctor`);
+  const [checks, wrong] = useLoaded(() => json<Check[]>(`operator/hosts/${h.ID}/doctor`), [h.ID]);
   const found = checks?.filter((c) => c.status !== "PASS") ?? [];
   return (
     <Dialog label={h.Name} onClose={close}>
       <div class="again findings">
         <h2>{h.Name}</h2><ErrorMessage of={wrong} />
-        {wrong === null && <p role="status">{checks === null ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
+        {wrong === null && <p role="status">{checks === undefined ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
         {found.map((c) => <div key={c.name} class="event"><Mark is={c.status === "FAIL" ? "failed" : "warn"} /><div><p><b>{c.name}</b>: {c.detail}</p>{c.fix !== undefined && <p class="why">{c.fix}</p>}</div></div>)}
         <Command text="mica doctor" />
         <button class="btn" onClick={close}>{words.close}</button>
@@ -79,13 +72,13 @@ function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
 const listed = 50;
 
 function HostData({ h, close }: { h: Host; close: () => void }): VNode {
-  const [detail, wrong] = useAsked<HostDetail>(`hosts/${h.ID}`);
+  const [detail, wrong] = useLoaded(() => json<HostDetail>(`operator/hosts/${h.ID}`), [h.ID]);
   const all = detail?.Only ?? [], lost = all.filter((i) => i.saved === undefined);
   return (
     <Dialog label={dataWords.title(h.Name)} onClose={close}>
       <div class="again findings">
         <h2>{dataWords.title(h.Name)}</h2><ErrorMessage of={wrong} />
-        {wrong === null && <p role="status">{detail === null ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
+        {wrong === null && <p role="status">{detail === undefined ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
         {[...lost, ...all.filter((i) => i.saved !== undefined)].slice(0, listed).map((i) => (
           <div key={i.id} class="event">
             <Mark is={i.saved === undefined ? "failed" : "warn"} />

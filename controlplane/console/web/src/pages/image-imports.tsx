@@ -1,7 +1,7 @@
 /** The uploads and import tasks that are running or have failed. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { cloud, useCloud } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { cancelImport, dismissImport, listImports, type ImportTask } from "../data/images.ts";
 import { useUploads, type Upload } from "../data/uploads.ts";
 import { confirm } from "../parts/form.ts";
@@ -45,15 +45,7 @@ const taskItem = (t: ImportTask): VNode => (
 /** A task changes whenever its snapshot does, and the stream of changes announces snapshots. */
 export function Imports(): VNode | null {
   const c = useCloud(), uploads = useUploads();
-  const [{ tasks, wrong }, set] = useState<{ tasks: readonly ImportTask[]; wrong: unknown }>({ tasks: [], wrong: null });
-  useEffect(() => {
-    let current = true;
-    Promise.all(c.regions.map(listImports)).then(
-      (all) => current && set({ tasks: all.flat(), wrong: null }),
-      (e: unknown) => current && set({ tasks: [], wrong: e }),
-    );
-    return () => void (current = false);
-  }, [c.rest, c.loaded]);
+  const [tasks = [], wrong] = useLoaded(() => c.inAllRegions(listImports), [c.rest, c.loaded]);
   if (tasks.length + uploads.length === 0 && wrong === null) return null;
   return <Part title={w.imports}><ErrorMessage of={wrong} /><ul class="imports">{uploads.map(uploadItem)}{tasks.map(taskItem)}</ul></Part>;
 }

@@ -45,8 +45,7 @@ const columns = [
 ] as const;
 
 export const Images = (): VNode => (
-  <Frame title={words.places.images} command="aws ec2 describe-images --owners self operator">
-    <div class="head"><h1>{words.places.images}</h1></div>
+  <Frame heading title={words.places.images} command="aws ec2 describe-images --owners self operator">
     <Imports />
     <List title={words.places.images} none={w.none} columns={columns} create={[catalogForm(), urlForm(), uploadForm()]}
       load={async (region) => (await listImages(region)).map((image) => rowOf(region, image))} />

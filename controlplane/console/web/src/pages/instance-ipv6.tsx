@@ -4,9 +4,9 @@ import { ec2, type Params } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { ipv6BlocksOf } from "../data/ipv6.ts";
 import { describe, ifPermitted, type Resource } from "../data/resources.ts";
+import { useResource } from "../parts/answer.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Part, ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { ipv6Words } from "../words/ipv6.ts";
 
 const w = ipv6Words.instance;

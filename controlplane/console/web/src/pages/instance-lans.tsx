@@ -1,6 +1,6 @@
 /** An instance's interfaces on LANs. */
 import type { VNode } from "preact";
-import { ec2 } from "../data/api.ts";
+import { ec2, filtered } from "../data/api.ts";
 import type { Instance } from "../data/cloud.ts";
 import { grantedLANs } from "../data/lans.ts";
 import { useAnswer } from "../parts/answer.ts";
@@ -11,7 +11,7 @@ const w = lanWords.instance;
 
 async function linesOf(i: Instance): Promise<{ lan: string; text: string }[]> {
   const [described, lans] = await Promise.all([
-    ec2(i.region, "DescribeNetworkInterfaces", { "Filter.1.Name": "attachment.instance-id", "Filter.1.Value": [i.id] }), grantedLANs(i.region),
+    ec2(i.region, "DescribeNetworkInterfaces", filtered({ "attachment.instance-id": i.id })), grantedLANs(i.region),
   ]);
   return described.list("networkInterfaceSet").filter((n) => n.text("outpostArn") !== "").map((n) => {
     const lan = lans.find((l) => l.arn === n.text("outpostArn")), text = w.line(n.text("attachment", "deviceIndex"), n.text("macAddress"));

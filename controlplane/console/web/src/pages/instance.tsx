@@ -1,7 +1,8 @@
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { ec2, json } from "../data/api.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
+import { fromBase64 } from "../data/encoding.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { LastStart as Start } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Mark } from "../parts/mark.tsx";
@@ -76,14 +77,10 @@ function Overview({ i, screen }: { i: Instance; screen: boolean }): VNode {
 
 /** The serial console's recent output, for a user who cannot connect to it. */
 function Output({ i }: { i: Instance }): VNode {
-  const [text, setText] = useState("");
-  const [failure, setFailure] = useState<unknown>(null);
-  useEffect(() => {
-    void ec2(i.region, "GetConsoleOutput", { InstanceId: i.id, Latest: true }).then((n) => {
-      const raw = Uint8Array.from(atob(n.text("output")), (ch) => ch.charCodeAt(0));
-      setText(new TextDecoder().decode(raw).replace(/\x1b\[[0-9;?]*[A-Za-z]|\x1b[c()][0-9A-Z]?|\r/g, ""));
-    }).catch(setFailure);
-  }, [i.id, i.state]);
+  const [text, failure] = useLoaded(async () => {
+    const raw = fromBase64((await ec2(i.region, "GetConsoleOutput", { InstanceId: i.id, Latest: true })).text("output"));
+    return new TextDecoder().decode(raw).replace(/\x1b\[[0-9;?]*[A-Za-z]|\x1b[c()][0-9A-Z]?|\r/g, "");
+  }, [i.id, i.state], { keep: true });
   return (
     <>
       <section class="term" aria-label={w.serial}><header><b>{w.serial}</b></header><div class="view" tabIndex={0}><pre>{text}</pre></div></section>
@@ -94,15 +91,11 @@ function Output({ i }: { i: Instance }): VNode {
 
 /** What the last start took, step by step. */
 function LastStart({ i }: { i: Instance }): VNode {
-  const [start, setStart] = useState<Start | null>(null);
-  const c = useCloud();
-  useEffect(() => {
-    void json<Start>(`starts/${i.id}`).then(setStart, () => {});
-  }, [i, c.changed]);
+  const [start] = useLoaded(() => json<Start>(`starts/${i.id}`), [i, useCloud().changed], { keep: true });
   const steps = start?.steps ?? [];
   const began = Date.parse(steps[0]?.At ?? start?.at ?? "");
   return (
-    <Part title={w.start} more={start !== null && <span class="push faint">{since(new Date(began))} ago</span>}>
+    <Part title={w.start} more={start !== undefined && <span class="push faint">{since(new Date(began))} ago</span>}>
       <ol class="steps">{steps.map((s) => <li><time>{((Date.parse(s.At) - began) / 1000).toFixed(2)} s</time><span>{s.Name.replace(/-/g, " ")}{s.Detail !== "" && <span class="faint"> {s.Detail}</span>}</span></li>)}</ol>
     </Part>
   );

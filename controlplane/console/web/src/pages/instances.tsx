@@ -1,8 +1,9 @@
 import type { VNode } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { ec2, type Params } from "../data/api.ts";
 import { byNeed, cloud, matching, useCloud, type Instance } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { Frame } from "../frame.tsx";
 import { confirm } from "../parts/form.ts";
 import { Named } from "../parts/mark.tsx";
@@ -17,11 +18,9 @@ const w = words.instances;
 /** Leads to the first instance, by way of an image if there is none. */
 export function Empty(): VNode {
   const c = useCloud();
-  const [needsImage, setNeedsImage] = useState(false);
-  useEffect(() => { // the launch form shows why images cannot be listed
-    const lists = c.regions.map(async (r) => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet"));
-    Promise.all(lists).then((all) => setNeedsImage(all.flat().length === 0), () => setNeedsImage(false));
-  }, [c.rest]);
+  const someImages = async (r: string): Promise<unknown[]> => (await ec2(r, "DescribeImages", { MaxResults: 5 })).list("imagesSet");
+  const [images] = useLoaded(() => c.inAllRegions(someImages), [c.rest]); // the launch form shows why images cannot be listed
+  const needsImage = images?.length === 0;
   return (
     <div class="empty">
       <h2>{w.none}</h2>
@@ -38,12 +37,8 @@ export function Empty(): VNode {
 
 /** A guest's screen as it was when its row came into view. */
 function Screenshot({ i }: { i: Instance }): VNode {
-  const [picture, set] = useState("");
-  useEffect(() => {
-    set("");
-    const timer = setTimeout(() => i.state === "running" && ec2(i.region, "GetConsoleScreenshot", { InstanceId: i.id }).then((n) => set(n.text("imageData")), () => {}), 300); // not for rows that scroll by
-    return () => clearTimeout(timer);
-  }, [i.state]);
+  const load = async (): Promise<string> => (i.state === "running" ? (await ec2(i.region, "GetConsoleScreenshot", { InstanceId: i.id })).text("imageData") : "");
+  const [picture = ""] = useLoaded(load, [i.state], { clear: true, delay: 300 }); // the delay spares rows that scroll by
   return <span class="shot">{picture !== "" && <a href={`/instances/${i.id}/screen`}><img src={`data:image/jpeg;base64,${picture}`} alt={w.screenOf(i.name || i.id)} /></a>}</span>;
 }
 

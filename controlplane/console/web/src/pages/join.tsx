@@ -1,9 +1,10 @@
 /** The page behind a student's sign-in link. Only submitting a password uses up the link, so a mail scanner can open it. */
 import type { VNode } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { json, messageOf } from "../data/api.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { Sheets } from "../parts/mark.tsx";
-import { Field, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Field, ErrorMessage, useSubmit } from "../parts/parts.tsx";
 import { classWords } from "../words/classes.ts";
 
 const w = classWords.join;
@@ -17,18 +18,14 @@ const invitation = (password = ""): Promise<Invitation> =>
 
 function ChoosePassword({ of }: { of: Invitation }): VNode {
   const first = useRef<HTMLInputElement>(null), second = useRef<HTMLInputElement>(null);
-  const [busy, wrong, run] = useWork();
-  const submit = (e: SubmitEvent): void => {
-    e.preventDefault();
-    run(async () => {
-      const password = first.current?.value ?? "";
-      if (password !== second.current?.value) throw new Error(w.differ);
-      await invitation(password);
-      const signIn = `/?${new URLSearchParams({ account: of.account_name, user: "root" })}`;
-      const login = { Account: of.account, User: "root", Password: password };
-      location.replace(await json("session", "POST", login).then(() => "/learn", () => signIn));
-    });
-  };
+  const [busy, wrong, submit] = useSubmit(async () => {
+    const password = first.current?.value ?? "";
+    if (password !== second.current?.value) throw new Error(w.differ);
+    await invitation(password);
+    const signIn = `/?${new URLSearchParams({ account: of.account_name, user: "root" })}`;
+    const login = { Account: of.account, User: "root", Password: password };
+    location.replace(await json("session", "POST", login).then(() => "/learn", () => signIn));
+  });
   const input = (ref: typeof first) => (id: string): VNode =>
     <input class="input" id={id} ref={ref} type="password" autocomplete="new-password" required />;
   return (
@@ -45,18 +42,14 @@ function ChoosePassword({ of }: { of: Invitation }): VNode {
 }
 
 export function Join(): VNode {
-  const [invited, setInvited] = useState<Invitation | null>(null);
-  const [, wrong, run] = useWork();
-  useEffect(() => {
-    addEventListener("hashchange", () => location.reload()); // a new link was pasted into this tab
-    run(async () => setInvited(await invitation()));
-  }, []);
+  const [invited, wrong] = useLoaded(() => invitation(), []);
+  useEffect(() => addEventListener("hashchange", () => location.reload()), []); // a new link was pasted into this tab
   return (
     <div class="door">
       <main>
         <h1 class="row"><Sheets />Mica</h1>
         {wrong !== null && <><ErrorMessage of={wrong} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
-        {invited !== null && <ChoosePassword of={invited} />}
+        {invited !== undefined && <ChoosePassword of={invited} />}
       </main>
     </div>
   );

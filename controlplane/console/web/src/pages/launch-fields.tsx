@@ -5,7 +5,7 @@ import { newKey, pastedKey, type Draft } from "../data/launch-draft.ts";
 import type { Offer } from "../data/launch-offer.ts";
 import { needsOf, subnetOf } from "../data/launch.ts";
 import { sizeLabel, suitable, typedSize, type Size } from "../data/sizes.ts";
-import { Field, Part } from "../parts/parts.tsx";
+import { Field, Part, Tick } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { settingWords, sizeWords } from "../words/instance-settings.ts";
 import { ipv6Words } from "../words/ipv6.ts";
@@ -24,10 +24,6 @@ type Typed = { currentTarget: { value: string } };
 /** The attributes that connect an input or a select to a value of the draft. */
 function bind({ draft, set }: Props, key: TextKey, id: string): { class: string; id: string; value: string; onInput: (e: Typed) => void } {
   return { class: "input", id, value: draft[key], onInput: (e) => set({ [key]: e.currentTarget.value }) };
-}
-
-export function Tick({ label, on, set }: { label: string; on: boolean; set: (on: boolean) => void }): VNode {
-  return <label class="row"><input type="checkbox" class="check" checked={on} onChange={(e) => set(e.currentTarget.checked)} />{label}</label>;
 }
 
 function Images({ draft, offer, set }: Props): VNode {

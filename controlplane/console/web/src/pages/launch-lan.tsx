@@ -2,9 +2,9 @@
 import type { VNode } from "preact";
 import { createLANSubnet } from "../data/lans.ts";
 import { lanOrderOf, subnetOf } from "../data/launch.ts";
-import { Field, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Field, ErrorMessage, Tick, useWork } from "../parts/parts.tsx";
 import { lanWords } from "../words/lans.ts";
-import { Tick, type Props } from "./launch-fields.tsx";
+import type { Props } from "./launch-fields.tsx";
 
 const w = lanWords.launch;
 

@@ -2,9 +2,8 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { cloud, useCloud, type Cloud } from "../data/cloud.ts";
-import { useCluster } from "../data/cluster.ts";
+import { useCluster, type ClusterState } from "../data/cluster.ts";
 import { before, lessons, type Block } from "../data/lab.ts";
-import type { Cluster } from "../data/types.gen.ts";
 import { Frame } from "../frame.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";
@@ -68,7 +67,7 @@ const Overview = (): VNode => (
 );
 
 /** The state as short texts, one for each thing that can change; what differs from the last look is an event. */
-function facts(c: Cloud, of: Cluster | "alone" | "lost" | null): ReadonlyMap<string, string> {
+function facts(c: Cloud, of: ClusterState): ReadonlyMap<string, string> {
   const out = new Map<string, string>();
   if (of === "lost") out.set("leader", w.nobody);
   if (of !== null && typeof of === "object") {

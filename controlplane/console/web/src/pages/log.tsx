@@ -1,7 +1,8 @@
 /** The newest entries of the servers' log, or the newest that wrote one row. For the operator. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { json } from "../data/api.ts";
+import { useLoaded } from "../data/hooks.ts";
 import type { LogRecord } from "../data/types.gen.ts";
 import { When } from "../parts/cells.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
@@ -11,20 +12,8 @@ const w = words.log;
 
 /** To find a row's entries the server reads its whole log, so that is requested once; the log's end is polled every second. */
 export function Log({ row = "" }: { row?: string }): VNode {
-  const [entries, set] = useState<readonly LogRecord[]>([]);
-  const [wrong, setWrong] = useState<unknown>(null);
-  useEffect(() => {
-    let timer = 0, left = false;
-    const ask = async (): Promise<void> => {
-      if (!document.hidden || row !== "") await json<LogRecord[]>(`operator/log/recent?row=${row}`).then((got) => (set(got.reverse()), setWrong(null)), setWrong);
-      if (!left && row === "") timer = setTimeout(() => void ask(), 1000);
-    };
-    void ask();
-    return () => {
-      left = true;
-      clearTimeout(timer);
-    };
-  }, [row]);
+  const load = async (): Promise<LogRecord[]> => (await json<LogRecord[]>(`operator/log/recent?row=${row}`)).reverse();
+  const [entries = [], wrong] = useLoaded(load, [row], { keep: true, pause: () => (row === "" ? 1000 : null) });
   if (entries.length === 0) return <ErrorMessage of={wrong} />;
   return (
     <table class="table">

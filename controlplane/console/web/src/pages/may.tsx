@@ -4,7 +4,7 @@ import { useRef, useState } from "preact/hooks";
 import { json } from "../data/api.ts";
 import type { AccessExplanation } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
-import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Part, ErrorMessage, useSubmit } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.may;
@@ -12,12 +12,11 @@ const w = words.may;
 export function May(): VNode {
   const form = useRef<HTMLFormElement>(null);
   const [e, set] = useState<AccessExplanation | null>(null);
-  const [busy, wrong, run] = useWork();
-  const ask = (event: SubmitEvent): void => {
-    event.preventDefault();
+  const [busy, wrong, ask] = useSubmit(async () => {
     set(null);
-    run(async () => set(await json<AccessExplanation>(`operator/access/explain?${new URLSearchParams([...new FormData(form.current ?? undefined)].map(([k, v]) => [k, String(v).trim()]))}`)));
-  };
+    const query = new URLSearchParams([...new FormData(form.current ?? undefined)].map(([k, v]) => [k, String(v).trim()]));
+    set(await json<AccessExplanation>(`operator/access/explain?${query}`));
+  });
   return (
     <Part title={w.title}>
       <form class="row wrap" ref={form} onSubmit={ask}>

@@ -1,9 +1,9 @@
 /** Alarms, notification topics and dashboards. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { alarmsIn } from "../data/alarms.ts";
 import { cloudwatch, pages, quoted, type Node } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { createAlarm, editAlarm } from "../forms/alarms.tsx";
 import { createDashboard } from "../forms/dashboards.ts";
 import { Frame } from "../frame.tsx";
@@ -11,7 +11,7 @@ import { Called, Link, When } from "../parts/cells.tsx";
 import { Graph, usePeriod, usePoints, type Query } from "../parts/graph.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Condition } from "../parts/mark.tsx";
-import { ErrorMessage, useWork } from "../parts/parts.tsx";
+import { ErrorMessage } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 import { alarms as w, dashboards } from "../words/monitoring.ts";
 import { Topics } from "./topics.tsx";
@@ -45,8 +45,7 @@ async function dashboardRows(region: string): Promise<Row[]> {
 export function Monitoring({ name }: { name: string }): VNode {
   if (name !== "") return <Dashboard name={name} />;
   return (
-    <Frame title={words.places.monitoring} command="aws cloudwatch describe-alarms">
-      <div class="head"><h1>{words.places.monitoring}</h1></div>
+    <Frame heading title={words.places.monitoring} command="aws cloudwatch describe-alarms">
       <List
         title={words.monitoring.alarms} none={w.none} columns={[["Name"], ["State"], ["State age", "p2"], ["Reason", "p3 tall"]]}
         create={[createAlarm()]} load={async (region) => (await alarmsIn(region)).map((a) => alarmRow(region, a))}
@@ -88,10 +87,9 @@ function Metrics({ widget, region, period }: { widget: Written; region: string; 
 
 function Dashboard({ name }: { name: string }): VNode {
   const c = useCloud(), region = c.firstRegion;
-  const [widgets, set] = useState<readonly Written[]>([]);
-  const [, wrong, run] = useWork();
+  const load = async (): Promise<unknown> => JSON.parse((await cloudwatch(region, "GetDashboard", { DashboardName: name })).text("DashboardBody"));
+  const [body, wrong] = useLoaded(load, [c.rest], { keep: true }), widgets = array(object(body)["widgets"]).map(object);
   const [period, choice] = usePeriod();
-  useEffect(() => run(async () => set(array(object(JSON.parse((await cloudwatch(region, "GetDashboard", { DashboardName: name })).text("DashboardBody")))["widgets"]).map(object))), [c.rest]);
   return (
     <Frame title={name} command={`aws cloudwatch get-dashboard --dashboard-name ${quoted(name)}`}>
       <div class="head"><h1>{name}</h1>{choice}</div>

@@ -81,7 +81,7 @@ function Map_(): VNode {
   const [way, setWay] = useState<PacketWay | null>(null);
   const [, wrong, run] = useWork();
   const regions = c.regions;
-  useEffect(() => run(async () => setVpcs((await Promise.all(regions.map(networksOf))).flat())), [regions.join(" "), c.rest]);
+  useEffect(() => run(async () => setVpcs(await c.inAllRegions(networksOf))), [regions.join(" "), c.rest]);
   const inside = useMemo(() => {
     const by = new Map<string, Instance[]>();
     for (const i of c.instances.values()) if (i.state !== "terminated") by.set(i.subnet, [...(by.get(i.subnet) ?? []), i]);

@@ -15,7 +15,7 @@ import { words } from "../words.ts";
 const w = words.reach;
 
 /** Finds an instance by what people know of it; null is the internet. */
-export function whom(text: string): Instance | null | undefined {
+function whom(text: string): Instance | null | undefined {
   const t = text.trim();
   if (t === "" || t === w.internet) return null;
   return cloud.instances.get(t) ?? [...cloud.instances.values()].find((i) => i.state !== "terminated" && (i.name === t || i.address === t || i.publicAddress === t));
@@ -74,7 +74,7 @@ export function Packet({ to, changes, onWay }: Props): VNode {
     if (warning === "") run(open);
     else confirm({ action: w.openShared, text: warning, run: open });
   };
-  const form = (
+  return (
     <form class="stack packet" onSubmit={(e) => { e.preventDefault(); run(ask); }}>
       <div class={to === undefined ? "ask both" : "ask"}>
         <Pick label={w.source} value={from} set={(v) => setQuery("from", v)} />
@@ -93,5 +93,4 @@ export function Packet({ to, changes, onWay }: Props): VNode {
       )}
     </form>
   );
-  return form;
 }

@@ -40,9 +40,9 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         <dt>{words.places.instances}</dt><dd>{String(params["MaxCount"])}</dd>
         {names.length > 0 && <><dt>{w.names}</dt><dd>{names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(", ")}</dd></>}
         <dt>{w.takes}</dt><dd>{takes}</dd>
-        {made !== null && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
+        {made !== undefined && <><dt>{words.lists.volumes}</dt><dd>{count(made.volumes)} ({count(made.gib)} GiB in total)</dd><dt>{w.zone}</dt><dd>{made.zone}</dd></>}
         {made?.hosts !== undefined && <><dt>{words.details.host}</dt><dd>{Object.entries(made.hosts).map(([name, n]) => (n > 1 ? `${name} (${n})` : name)).join(", ")}</dd></>}
-        {made !== null && <PriceFacts of={made.price} />}
+        {made !== undefined && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}
       {!quiet && <ErrorMessage of={wrong} />}

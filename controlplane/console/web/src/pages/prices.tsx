@@ -1,6 +1,6 @@
 /** The operator's prices and offerings, and what accounts have bought. */
 import type { VNode } from "preact";
-import { done, json } from "../data/api.ts";
+import { json, operate } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import type { Commitment, Offering, Prices as PriceList } from "../data/types.gen.ts";
 import { currencyForm, offeringForm, priceForm, setPrice } from "../forms/prices.ts";
@@ -9,11 +9,6 @@ import { priceWords } from "../words/prices.ts";
 import { CostsFrame } from "./costs-frame.tsx";
 
 const { prices: w, offerings: o, purchases: p } = priceWords;
-
-const post = (path: string, command: string) => async (): Promise<void> => {
-  await json(`operator/${path}`, "POST");
-  done({ command });
-};
 
 async function priceRows(): Promise<Row[]> {
   const { currency, prices } = await json<PriceList>("operator/prices");
@@ -24,12 +19,12 @@ async function priceRows(): Promise<Row[]> {
 }
 
 const offeringRows = async (): Promise<Row[]> => (await json<Offering[]>("operator/offerings")).map(({ id, description }) => ({
-  id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: post(`offerings/${id}/remove`, `mica offering rm ${id}`) }],
+  id, cells: [<span class="reason">{description}</span>], actions: [{ name: o.withdraw, sure: o.withdraws, run: () => operate(`offering rm ${id}`, "POST", `offerings/${id}/remove`) }],
 }));
 
 const purchaseRows = async (): Promise<Row[]> => (await json<Commitment[]>("operator/commitments")).map((x) => ({
   id: x.id, cells: [x.account_name, <span class="reason">{x.offering.description}</span>, String(x.count), x.state, x.end.slice(0, 10)],
-  actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: post(`commitments/${x.id}/end`, `mica offering end ${x.id}`) }] : [],
+  actions: x.state === "active" ? [{ name: p.end, sure: p.endsNow, run: () => operate(`offering end ${x.id}`, "POST", `commitments/${x.id}/end`) }] : [],
 }));
 
 export function Prices(): VNode {

@@ -1,9 +1,9 @@
 /** Endpoint services, their connections, and interface endpoints. */
 import type { VNode } from "preact";
-import { ec2 } from "../data/api.ts";
+import { ec2, ec2Pages } from "../data/api.ts";
 import { nameInARN } from "../data/balancers.ts";
 import { describe, labelsOf } from "../data/resources.ts";
-import { createEndpointForm, createServiceForm, deleteEndpoint, deleteService, editServiceForm, listAll, requireSuccess } from "../forms/privatelink.ts";
+import { createEndpointForm, createServiceForm, deleteEndpoint, deleteService, editServiceForm, requireSuccess } from "../forms/privatelink.ts";
 import { Called, Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { Status } from "../parts/status.tsx";
@@ -11,7 +11,7 @@ import { net } from "../words/network.ts";
 import { link as w } from "../words/privatelink.ts";
 
 async function serviceRows(region: string): Promise<Row[]> {
-  return (await listAll(region, "DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet")).map((s) => {
+  return (await ec2Pages(region, "DescribeVpcEndpointServiceConfigurations", "serviceConfigurationSet")).map((s) => {
     const id = s.text("serviceId"), name = s.tags()["Name"] ?? "";
     return {
       id,
@@ -25,7 +25,7 @@ async function serviceRows(region: string): Promise<Row[]> {
 }
 
 async function connectionRows(region: string): Promise<Row[]> {
-  return (await listAll(region, "DescribeVpcEndpointConnections", "vpcEndpointConnectionSet")).map((c) => {
+  return (await ec2Pages(region, "DescribeVpcEndpointConnections", "vpcEndpointConnectionSet")).map((c) => {
     const id = c.text("vpcEndpointId"), state = c.text("vpcEndpointState"), ServiceId = c.text("serviceId");
     const decide = (action: string) => () => requireSuccess(ec2(region, action, { ServiceId, VpcEndpointId: [id] }));
     return {

@@ -1,12 +1,14 @@
 /** Who reaches an instance: its groups' rules as sentences, to open and close ports, and a packet to try. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { ec2, quoted, type Node } from "../data/api.ts";
+import { ec2, filtered, quoted, type Node } from "../data/api.ts";
 import { parsePorts, toCIDR } from "../data/cidr.ts";
 import { useCloud, type Instance } from "../data/cloud.ts";
 import { groupToOpen, sharedWarning } from "../data/groups.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { isImported } from "../data/keypairs.ts";
 import { ipv6Only } from "../data/rules.ts";
+import { permission } from "../data/security-groups.ts";
 import { changeGroupsForm } from "../forms/security-groups.ts";
 import { confirm, openForm } from "../parts/form.ts";
 import { Mark } from "../parts/mark.tsx";
@@ -23,8 +25,8 @@ interface Rule { readonly id: string; readonly group: string; readonly who: stri
 
 async function rulesOf(i: Instance): Promise<readonly Rule[]> {
   const [groups, rules] = await Promise.all([
-    ec2(i.region, "DescribeSecurityGroups", { "Filter.1.Name": "vpc-id", "Filter.1.Value": [i.vpc] }),
-    ec2(i.region, "DescribeSecurityGroupRules", { "Filter.1.Name": "group-id", "Filter.1.Value": i.groups }),
+    ec2(i.region, "DescribeSecurityGroups", filtered({ "vpc-id": i.vpc })),
+    ec2(i.region, "DescribeSecurityGroupRules", filtered({ "group-id": i.groups })),
   ]);
   const names = new Map(groups.list("securityGroupInfo").map((g) => [g.text("groupId"), g.text("groupName")]));
   const called = (id: string): string => names.get(id) ?? id;
@@ -46,15 +48,12 @@ async function rulesOf(i: Instance): Promise<readonly Rule[]> {
 
 /** The command that logs in to an instance, with the login user from its own tag or else from its image. */
 function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | null {
-  const [user, setUser] = useState<string | null>(null);
-  const own = i.tags["mica:login-user"];
-  useEffect(() => {
-    void ec2(i.region, "DescribeImages", { ImageId: [i.image] }).then((n) => n.list("imagesSet")[0]?.tags()["mica:login-user"] ?? "", () => "")
-      .then((ofImage) => setUser([own ?? "", ofImage].find((name) => /^\w[\w.-]*$/.test(name)) ?? "")); // the text is pasted into a shell
-  }, [i.region, i.image, own]);
-  const [imported, setImported] = useState<boolean | null>(null);
-  useEffect(() => void isImported(i.region, i.key).then(setImported), [i.region, i.key]);
-  if (user === null || imported === null) return null;
+  const load = (): Promise<string> =>
+    ec2(i.region, "DescribeImages", { ImageId: [i.image] }).then((n) => n.list("imagesSet")[0]?.tags()["mica:login-user"] ?? "", () => "");
+  const [ofImage] = useLoaded(load, [i.region, i.image]);
+  const [imported] = useLoaded(() => isImported(i.region, i.key), [i.region, i.key]);
+  if (ofImage === undefined || imported === undefined) return null;
+  const user = [i.tags["mica:login-user"] ?? "", ofImage].find((name) => /^\w[\w.-]*$/.test(name)) ?? ""; // the text is pasted into a shell
   return (
     <>
       <Command text={`ssh ${imported ? "" : `-i ${quoted(`${i.key}.pem`)} `}${user || "USER"}@${i.publicAddress}`} />
@@ -73,13 +72,9 @@ function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
   const [source, setSource] = useState("");
   const open = async (): Promise<void> => {
     const group = groupToOpen(i), warning = sharedWarning(group, i), [from, to] = parsePorts(ports), typed = source.trim();
-    const range = typed.includes(":") ? { "IpPermissions.1.Ipv6Ranges.1.CidrIpv6": typed.includes("/") ? typed : `${typed}/128` }
-      : { "IpPermissions.1.IpRanges.1.CidrIp": toCIDR(typed || "0.0.0.0/0") };
+    const range = !typed.includes(":") ? toCIDR(typed || "0.0.0.0/0") : typed.includes("/") ? typed : `${typed}/128`;
     const authorize = async (): Promise<void> => {
-      await ec2(i.region, "AuthorizeSecurityGroupIngress", {
-        GroupId: group, "IpPermissions.1.IpProtocol": protocol, "IpPermissions.1.FromPort": from, "IpPermissions.1.ToPort": to,
-        ...range,
-      });
+      await ec2(i.region, "AuthorizeSecurityGroupIngress", { GroupId: group, ...permission(protocol, [from, to], range) });
       setPorts("");
       opened();
     };

@@ -1,20 +1,21 @@
 /** The settings and the moves of rebalancing, on the Hosts page. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { done, json } from "../data/api.ts";
+import { done, json, operate } from "../data/api.ts";
+import { cloud } from "../data/cloud.ts";
 import { fleetLink } from "../data/fleet.ts";
 import type { RebalanceMove, RebalancePlan, Rebalancing as State } from "../data/types.gen.ts";
+import { useResource } from "../parts/answer.ts";
 import { Link, When } from "../parts/cells.tsx";
 import { openForm, type Form } from "../parts/form.ts";
 import { Condition, Mark } from "../parts/mark.tsx";
 import { Command, Dialog, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { rebalanceWords as w } from "../words/migration.ts";
 
 const shownMoves = 20;
 
-const settingsForm = (now: State, changed: () => void): Form => ({
+const settingsForm = (now: State): Form => ({
   action: w.save(now.Enabled),
   text: w.optOut,
   fields: [
@@ -27,7 +28,6 @@ const settingsForm = (now: State, changed: () => void): Form => ({
     const cpu = v.number("cpu"), memory = v.number("memory"), seconds = Math.round(v.number("period") * 60), moves = v.number("moves");
     await json("operator/rebalancing", "PUT", { enabled: true, cpu_percent: cpu, memory_percent: memory, period_seconds: seconds, max_moves: moves });
     done({ command: `mica rebalance on --cpu ${cpu} --memory ${memory} --period ${seconds}s --max-moves ${moves}` });
-    changed();
   },
 });
 
@@ -74,27 +74,17 @@ const Moves = ({ all }: { all: readonly RebalanceMove[] }): VNode => (
   </>
 );
 
-/** A change of the key loads the section again. */
-export function Rebalancing(): VNode {
-  const [round, setRound] = useState(0);
-  return <Section key={round} changed={() => setRound((n) => n + 1)} />;
-}
-
-function Section({ changed }: { changed: () => void }): VNode | null {
+export function Rebalancing(): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/rebalancing"), true);
   const [busy, wrong, run] = useWork();
   const [planning, plan] = useState(false);
   if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
-  const turnOff = async (): Promise<void> => {
-    await json("operator/rebalancing", "PUT", { enabled: false });
-    done({ command: "mica rebalance off" });
-    changed();
-  };
+  const turnOff = (): Promise<void> => operate("rebalance off", "PUT", "rebalancing", { enabled: false }).then(() => cloud.refresh());
   return (
     <Part title={w.title} more={
       <span class="push row wrap">
         <button class="btn small" onClick={() => plan(true)}>{w.dryRun}</button>
-        <button class="btn small" onClick={() => openForm(settingsForm(state, changed))}>{state.Enabled ? w.settings : w.turnOn}…</button>
+        <button class="btn small" onClick={() => openForm(settingsForm(state))}>{state.Enabled ? w.settings : w.turnOn}…</button>
         {state.Enabled && <button class="btn small" disabled={busy} onClick={() => run(turnOff)}>{w.turnOff}</button>}
       </span>
     }>

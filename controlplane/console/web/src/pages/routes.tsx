@@ -5,24 +5,22 @@ import { describe, isMainTable, labelsOf, type Resource } from "../data/resource
 import {
   addRouteForm, createTableForm, deleteRouteForm, deleteTableForm, destinationOf, renameTableForm, replaceRouteForm, subnetAssociations, targetOf,
 } from "../forms/routes.ts";
+import { useResource } from "../parts/answer.ts";
 import { Id, Link, instance } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
-import { useResource } from "../parts/use-resource.ts";
+import { resourceRows } from "../parts/resource-rows.ts";
 import { net } from "../words/network.ts";
 import { words } from "../words.ts";
 
-async function tableRows(region: string): Promise<Row[]> {
-  const [tables, label] = await Promise.all([describe(region, "table"), labelsOf(region, "vpc")]);
-  return tables.map((t) => ({
-    id: t.id,
-    cells: [
-      <Link to={`/network/${t.id}`} name={t.label} />, <Id of={t.id} />, label(t.node.text("vpcId")), t.node.list("routeSet").length,
-      net.table.usedBy(subnetAssociations(t).length, isMainTable(t.node)),
-    ],
-    actions: [formAction(net.rename, () => renameTableForm(t)), ...(isMainTable(t.node) ? [] : [formAction(net.delete, () => deleteTableForm(t))])],
-  }));
-}
+const tableRows = resourceRows("table", (t, label) => ({
+  id: t.id,
+  cells: [
+    <Link to={`/network/${t.id}`} name={t.label} />, <Id of={t.id} />, label(t.node.text("vpcId")), t.node.list("routeSet").length,
+    net.table.usedBy(subnetAssociations(t).length, isMainTable(t.node)),
+  ],
+  actions: [formAction(net.rename, () => renameTableForm(t)), ...(isMainTable(t.node) ? [] : [formAction(net.delete, () => deleteTableForm(t))])],
+}));
 
 export const RouteTables = (): VNode => (
   <List
@@ -45,8 +43,7 @@ async function routeRows({ region, id }: Resource): Promise<Row[]> {
 }
 
 export function RouteTable({ id }: { id: string }): VNode {
-  const [table, failure] = useResource(async () =>
-    (await Promise.all(cloud.regions.map((region) => describe(region, "table", { "route-table-id": id })))).flat()[0]);
+  const [table, failure] = useResource(async () => (await cloud.inAllRegions((r) => describe(r, "table", { "route-table-id": id })))[0]);
   if (table === null) return <p>{words.rules.missing(id)}</p>;
   if (table === undefined) return <ErrorMessage of={failure} />;
   return (

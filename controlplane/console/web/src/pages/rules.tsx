@@ -1,11 +1,12 @@
 /** Security groups and network ACLs, to be edited: rules that change nothing are marked. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { ec2, type Node, type Params } from "../data/api.ts";
+import { ec2, filtered, type Node } from "../data/api.ts";
 import { useCloud } from "../data/cloud.ts";
 import { membersOf, sharedWarning } from "../data/groups.ts";
 import { isDualStack } from "../data/ipv6.ts";
 import { covers, ipv6Only, overlap, type Rule } from "../data/rules.ts";
+import { permission } from "../data/security-groups.ts";
 import { confirm } from "../parts/form.ts";
 import { Mark, Named } from "../parts/mark.tsx";
 import { Part, ErrorMessage, useWork } from "../parts/parts.tsx";
@@ -89,9 +90,9 @@ function useEditor(look: (regions: readonly string[]) => Promise<void>): { reado
 export function Group({ id }: { id: string }): VNode {
   const [group, setGroup] = useState<{ readonly region: string; readonly name: string; readonly what: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
   const { busy, wrong, act, remove } = useEditor(async (regions) => {
-    const g = await find(regions, async (r) => (await ec2(r, "DescribeSecurityGroups", { "Filter.1.Name": "group-id", "Filter.1.Value": [id] })).list("securityGroupInfo")[0]);
+    const g = await find(regions, async (r) => (await ec2(r, "DescribeSecurityGroups", filtered({ "group-id": id }))).list("securityGroupInfo")[0]);
     if (g === null) return setGroup(null);
-    const [all, groups] = await Promise.all([ec2(g.region, "DescribeSecurityGroupRules", { "Filter.1.Name": "group-id", "Filter.1.Value": [id] }), ec2(g.region, "DescribeSecurityGroups")]);
+    const [all, groups] = await Promise.all([ec2(g.region, "DescribeSecurityGroupRules", filtered({ "group-id": id })), ec2(g.region, "DescribeSecurityGroups")]);
     const called = new Map(groups.list("securityGroupInfo").map((x) => [x.text("groupId"), x.text("groupName")]));
     const rules = all.list("securityGroupRuleSet").map((r) => ({
       id: r.text("securityGroupRuleId"), egress: r.text("isEgress") === "true", protocol: r.text("ipProtocol"), from: number(r.text("fromPort")), to: number(r.text("toPort")), note: r.text("description"),
@@ -108,13 +109,9 @@ export function Group({ id }: { id: string }): VNode {
   if (group === undefined) return <ErrorMessage of={wrong} />;
   const members = membersOf(id), warning = members.length === 1 ? "" : sharedWarning(id);
   const add = (egress: boolean) => (g: Given): void => act(async () => {
-    const p = "IpPermissions.1.", none = g.protocol === "icmp" || g.protocol === "-1" || g.from === "";
-    const peer: Params = g.peer.startsWith("sg-") ? { [`${p}Groups.1.GroupId`]: g.peer, [`${p}Groups.1.Description`]: g.note || undefined }
-      : g.peer.startsWith("pl-") ? { [`${p}PrefixListIds.1.PrefixListId`]: g.peer, [`${p}PrefixListIds.1.Description`]: g.note || undefined }
-      : g.peer.includes(":") ? { [`${p}Ipv6Ranges.1.CidrIpv6`]: g.peer, [`${p}Ipv6Ranges.1.Description`]: g.note || undefined } : { [`${p}IpRanges.1.CidrIp`]: g.peer, [`${p}IpRanges.1.Description`]: g.note || undefined };
-    await ec2(group.region, egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress", {
-      GroupId: id, [`${p}IpProtocol`]: protocolOf(g), ...(g.protocol === "-1" ? {} : { [`${p}FromPort`]: none ? (g.protocol === "icmp" ? -1 : 0) : g.from, [`${p}ToPort`]: none ? (g.protocol === "icmp" ? -1 : 65535) : g.to }), ...peer,
-    });
+    const ports = g.protocol === "-1" ? [] : g.protocol === "icmp" ? [-1, -1] : g.from === "" ? [0, 65535] : [g.from, g.to];
+    const rule = permission(protocolOf(g), ports, g.peer, g.note || undefined);
+    await ec2(group.region, egress ? "AuthorizeSecurityGroupEgress" : "AuthorizeSecurityGroupIngress", { GroupId: id, ...rule });
   }, warning);
   const side = (egress: boolean): VNode => <Side title={egress ? w.out : w.in} acl={false} lines={group.lines.filter((l) => l.egress === egress)} busy={busy} remove={(l) => remove(l, warning)} add={add(egress)} />;
   return (
@@ -130,7 +127,7 @@ export function Group({ id }: { id: string }): VNode {
 export function Acl({ id }: { id: string }): VNode {
   const [acl, setAcl] = useState<{ readonly region: string; readonly name: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
   const { busy, wrong, act, remove } = useEditor(async (regions) => {
-    const a = await find(regions, async (r) => (await ec2(r, "DescribeNetworkAcls", { "Filter.1.Name": "network-acl-id", "Filter.1.Value": [id] })).list("networkAclSet")[0]);
+    const a = await find(regions, async (r) => (await ec2(r, "DescribeNetworkAcls", filtered({ "network-acl-id": id }))).list("networkAclSet")[0]);
     if (a === null) return setAcl(null);
     const entries = a.node.list("entrySet").map((e) => ({
       id: e.text("ruleNumber"), egress: e.text("egress") === "true", protocol: names[e.text("protocol")] ?? e.text("protocol"), peer: e.text("cidrBlock") || e.text("ipv6CidrBlock"), allows: e.text("ruleAction") === "allow",

@@ -68,8 +68,7 @@ function spotRow(region: string, s: Node): Row {
 }
 
 const Lists = (): VNode => (
-  <Frame title={words.places.scaling} command="aws autoscaling describe-auto-scaling-groups">
-    <div class="head"><h1>{words.places.scaling}</h1></div>
+  <Frame heading title={words.places.scaling} command="aws autoscaling describe-auto-scaling-groups">
     <List
       title={w.groups} none={w.noGroups} create={[createScalingGroupForm]}
       columns={[["Name"], ["In service", "num"], ["Desired", "num p2"], ["Min", "num p2"], ["Max", "num p2"], ["Age", "p3"]]}

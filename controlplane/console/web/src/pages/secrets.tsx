@@ -5,12 +5,12 @@ import { ask, change, listSecrets, regionOf, secrets, type Secret, type Version 
 import { createSecret, deleteSecret, editPolicy, editSecret, putValue, showValue } from "../forms/secrets.tsx";
 import { setTagForm } from "../forms/tags.ts";
 import { Frame } from "../frame.tsx";
+import { useResource } from "../parts/answer.ts";
 import { Called, Link, When } from "../parts/cells.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
 import { ErrorMessage } from "../parts/parts.tsx";
 import { useRoute } from "../parts/route.ts";
-import { useResource } from "../parts/use-resource.ts";
 import { words } from "../words.ts";
 import { secretWords as w } from "../words/secrets.ts";
 import { tagWords } from "../words/tags.ts";
@@ -70,8 +70,7 @@ export function Secrets({ region }: { region: string }): VNode {
   const name = useRoute().searchParams.get("name");
   const command = name === null ? "list-secrets" : `describe-secret --region ${quoted(region)} --secret-id ${quoted(name)}`;
   return (
-    <Frame title={words.places.secrets} command={`aws secretsmanager ${command}`}>
-      <div class="head"><h1>{words.places.secrets}</h1></div>
+    <Frame heading title={words.places.secrets} command={`aws secretsmanager ${command}`}>
       {name !== null ? <SecretPage key={`${region} ${name}`} region={region} name={name} /> : (
         <List title={w.title} none={w.none} create={[createSecret]} load={async (r) => (await listSecrets(r)).map(secretRow)}
           columns={[[w.name], [w.state, "p2"], [w.description, "long p3"], [w.changed, "p2"]]} />

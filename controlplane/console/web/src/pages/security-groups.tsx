@@ -6,6 +6,7 @@ import { ownerOf } from "../data/vpc-delete.ts";
 import { createACLForm, createGroupForm, deleteACLForm } from "../forms/security-groups.ts";
 import { Id } from "../parts/cells.tsx";
 import { List, formAction, type Row } from "../parts/list.tsx";
+import { resourceRows } from "../parts/resource-rows.ts";
 import { net } from "../words/network.ts";
 import { plural, words } from "../words.ts";
 
@@ -51,14 +52,11 @@ async function groupRows(region: string): Promise<Row[]> {
   }));
 }
 
-async function aclRows(region: string): Promise<Row[]> {
-  const [acls, label] = await Promise.all([describe(region, "acl"), labelsOf(region, "vpc")]);
-  return acls.map((a) => ({
-    id: a.id,
-    cells: [<Name of={a} />, <Id of={a.id} />, words.rules.subnets(a.node.list("associationSet").length), label(a.node.text("vpcId"))],
-    actions: a.node.text("default") === "true" ? [] : [formAction(net.delete, () => deleteACLForm(a))],
-  }));
-}
+const aclRows = resourceRows("acl", (a, label) => ({
+  id: a.id,
+  cells: [<Name of={a} />, <Id of={a.id} />, words.rules.subnets(a.node.list("associationSet").length), label(a.node.text("vpcId"))],
+  actions: a.node.text("default") === "true" ? [] : [formAction(net.delete, () => deleteACLForm(a))],
+}));
 
 export const SecurityGroups = (): VNode => (
   <>

@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
-import type { Cluster, Server } from "../data/types.gen.ts";
+import type { ClusterState } from "../data/cluster.ts";
+import type { Server } from "../data/types.gen.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Part } from "../parts/parts.tsx";
 import { count, words } from "../words.ts";
@@ -9,7 +10,7 @@ const w = words.servers;
 const role = (s: Server): keyof typeof w.roles => (!s.Healthy ? "silent" : s.Leader ? "leads" : s.Voter ? "follows" : s.InRaft ? "standby" : "joining");
 
 /** The servers, who leads them, and how much of the log each has. */
-export function Servers({ of }: { of: Cluster | "alone" | "lost" | null }): VNode | null {
+export function Servers({ of }: { of: ClusterState }): VNode | null {
   if (of === null) return null;
   if (typeof of === "string") return <Part title={w.title}><p class={of === "lost" ? "notice bad" : "quiet"}>{w[of]}</p></Part>;
   return (

@@ -4,7 +4,7 @@ import { Failure, json } from "../data/api.ts";
 import { leaveFor } from "../data/issuer.ts";
 import type { Session } from "../data/types.gen.ts";
 import { Sheets } from "../parts/mark.tsx";
-import { Command, Field, ErrorMessage, useWork } from "../parts/parts.tsx";
+import { Command, Field, ErrorMessage, useSubmit } from "../parts/parts.tsx";
 import { words } from "../words.ts";
 
 const w = words.signIn;
@@ -14,19 +14,15 @@ interface Props {
   readonly then: (s: Session) => void;
 }
 
-export function KeyForm({ label, then }: Props): VNode {
+function KeyForm({ label, then }: Props): VNode {
   const key = useRef<HTMLInputElement>(null), secret = useRef<HTMLInputElement>(null);
-  const [busy, wrong, run] = useWork();
-  const send = (e: SubmitEvent): void => {
-    e.preventDefault();
-    run(async () => {
-      const given = { AccessKey: key.current?.value.trim() ?? "", Secret: secret.current?.value.trim() ?? "" };
-      if (given.AccessKey === "" || given.Secret === "") throw new Error(words.signIn.empty);
-      then(await json<Session>("session", "POST", given).catch((e: unknown) => {
-        throw e instanceof Failure && (e.status === 401 || e.status === 403) ? new Failure(words.signIn.wrong, e.code, e.status, e.request) : e;
-      }));
-    });
-  };
+  const [busy, wrong, send] = useSubmit(async () => {
+    const given = { AccessKey: key.current?.value.trim() ?? "", Secret: secret.current?.value.trim() ?? "" };
+    if (given.AccessKey === "" || given.Secret === "") throw new Error(words.signIn.empty);
+    then(await json<Session>("session", "POST", given).catch((e: unknown) => {
+      throw e instanceof Failure && (e.status === 401 || e.status === 403) ? new Failure(words.signIn.wrong, e.code, e.status, e.request) : e;
+    }));
+  });
   return (
     <form class="stack" onSubmit={send}>
       <Field label={words.signIn.key}>{(id) => <input class="input" id={id} ref={key} autocomplete="username" spellcheck={false} autofocus />}</Field>
@@ -40,11 +36,10 @@ export function KeyForm({ label, then }: Props): VNode {
 const help: Readonly<Record<string, string>> = { Account: w.accountHelp, User: w.userHelp, NewPassword: w.freshHelp };
 
 /** By password. What else is wanted, a code or a new password, is asked for when the server says so. */
-export function PasswordForm({ label, then }: Props): VNode {
+function PasswordForm({ label, then }: Props): VNode {
   const link = new URLSearchParams(location.search); // a sign-in link that an administrator copied
   const [given, setGiven] = useState({ Account: link.get("account") ?? "", User: link.get("user") ?? "", Password: "", Code: "", NewPassword: "" });
   const [more, ask] = useState<readonly string[]>([]);
-  const [busy, wrong, run] = useWork();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     if (more.length > 0) form.current?.querySelector<HTMLInputElement>("input:invalid")?.focus(); // the field that was just added
@@ -55,18 +50,15 @@ export function PasswordForm({ label, then }: Props): VNode {
       return complete.endsWith("password") ? <input type="password" {...all} /> : <input {...all} />;
     }}</Field>
   );
-  const send = (e: SubmitEvent): void => {
-    e.preventDefault();
-    run(async () => {
-      try {
-        then(await json<Session>("session", "POST", { ...given, Account: given.Account.trim(), User: given.User.trim(), Code: given.Code.replace(/\s/g, "") }));
-      } catch (e) {
-        const wanted = e instanceof Failure ? { MFARequired: "Code", PasswordChangeRequired: "NewPassword" }[e.code] : undefined;
-        if (wanted === undefined || more.includes(wanted)) throw e;
-        ask([...more, wanted]);
-      }
-    });
-  };
+  const [busy, wrong, send] = useSubmit(async () => {
+    try {
+      then(await json<Session>("session", "POST", { ...given, Account: given.Account.trim(), User: given.User.trim(), Code: given.Code.replace(/\s/g, "") }));
+    } catch (e) {
+      const wanted = e instanceof Failure ? { MFARequired: "Code", PasswordChangeRequired: "NewPassword" }[e.code] : undefined;
+      if (wanted === undefined || more.includes(wanted)) throw e;
+      ask([...more, wanted]);
+    }
+  });
   return (
     <form class="stack" ref={form} onSubmit={send}>
       {field("Account", w.account, "organization")}
@@ -83,9 +75,9 @@ export function PasswordForm({ label, then }: Props): VNode {
 /** By an issuer that the account trusts: it has the password, and Mica sees none. */
 function IssuerForm(): VNode {
   const account = useRef<HTMLInputElement>(null), role = useRef<HTMLInputElement>(null);
-  const [busy, wrong, run] = useWork();
+  const [busy, wrong, send] = useSubmit(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? ""));
   return (
-    <form class="stack" onSubmit={(e) => { e.preventDefault(); run(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? "")); }}>
+    <form class="stack" onSubmit={send}>
       <Field label={w.account}>{(id) => <input class="input" id={id} ref={account} required autocomplete="organization" spellcheck={false} />}</Field>
       <Field label={w.role}>{(id) => <input class="input" id={id} ref={role} required spellcheck={false} />}</Field>
       <ErrorMessage of={wrong} />

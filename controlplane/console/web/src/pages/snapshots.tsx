@@ -1,7 +1,7 @@
 /** On an instance's page: its snapshots, the buttons that copy it, and the progress of rollbacks and clones. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { useCloud, type Instance } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { deleteSnapshot, dismissJob, instanceSnapshots, jobsOf, sizeOf } from "../data/instance-snapshots.ts";
 import type { InstanceSnapshot, Job } from "../data/types.gen.ts";
 import { cloneForm, imageForm, rollbackForm, snapshotForm } from "../forms/snapshots.tsx";
@@ -48,23 +48,14 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
 }
 
 export function Snapshots({ i }: { i: Instance }): VNode {
-  const c = useCloud();
-  const [list, setList] = useState<{ all: readonly InstanceSnapshot[] | null; failure: unknown }>({ all: null, failure: null });
-  useEffect(() => {
-    let current = true;
-    instanceSnapshots(i.region, i.id).then(
-      (all) => current && setList({ all, failure: null }),
-      (failure: unknown) => current && setList((was) => ({ ...was, failure })),
-    );
-    return () => void (current = false);
-  }, [i.id, c.rest]);
+  const [all, failure] = useLoaded(() => instanceSnapshots(i.region, i.id), [i.id, useCloud().rest], { keep: true });
   return (
     <Part title={w.title}>
       <div id="snapshots">
-        {list.all?.length === 0 && <p class="quiet">{w.none}</p>}
-        <ul class="disks">{list.all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
+        {all?.length === 0 && <p class="quiet">{w.none}</p>}
+        <ul class="disks">{all?.map((s) => <SnapshotItem key={s.id} i={i} s={s} />)}</ul>
       </div>
-      <ErrorMessage of={list.failure} />
+      <ErrorMessage of={failure} />
     </Part>
   );
 }
@@ -85,29 +76,16 @@ function JobNotice({ job, dismiss }: { job: Job; dismiss: () => void }): VNode {
 /** Shows this user's rollbacks and clones of an instance, also those that began in a tab that is now closed. */
 export function Jobs({ i }: { i: Instance }): VNode {
   const c = useCloud();
-  const [state, setState] = useState<{ jobs: readonly Job[] | null; failure: unknown }>({ jobs: null, failure: null });
+  const pause = (all?: readonly Job[]): number | null => (all === undefined ? 5000 : all.every((job) => job.done) ? null : 500);
+  const [jobs, failure] = useLoaded(() => jobsOf(i), [i.id, c.rest], { pause, whileHidden: true });
   const [, undismissed, run] = useWork();
-  useEffect(() => {
-    let current = true, timer: ReturnType<typeof setTimeout> | undefined;
-    const load = async (): Promise<void> => {
-      const next = await jobsOf(i).then((jobs) => ({ jobs, failure: null }), (failure: unknown) => ({ jobs: null, failure }));
-      if (!current) return;
-      setState(next);
-      if (next.jobs?.every((job) => job.done) !== true) timer = setTimeout(() => void load(), next.jobs === null ? 5000 : 500);
-    };
-    void load();
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [i.id, c.rest]);
   const dismiss = (job: Job): void => run(() => dismissJob(i, job).then(() => c.refresh()));
-  const unfinished = "mica:rollback" in i.tags && i.state !== "terminated" && state.jobs?.every((job) => job.kind !== "rollback") === true;
+  const unfinished = "mica:rollback" in i.tags && i.state !== "terminated" && jobs?.every((job) => job.kind !== "rollback") === true;
   return (
     <>
-      {state.jobs?.map((job) => <JobNotice key={job.id} job={job} dismiss={() => dismiss(job)} />)}
+      {jobs?.map((job) => <JobNotice key={job.id} job={job} dismiss={() => dismiss(job)} />)}
       {unfinished && <p class="notice warn">{w.unfinished}</p>}
-      <ErrorMessage of={undismissed ?? state.failure} />
+      <ErrorMessage of={undismissed ?? failure} />
     </>
   );
 }

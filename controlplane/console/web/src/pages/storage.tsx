@@ -80,8 +80,7 @@ async function snapshotRows(region: string): Promise<Row[]> {
 }
 
 export const Storage = (): VNode => (
-  <Frame title={words.places.storage} command="aws ec2 describe-volumes">
-    <div class="head"><h1>{words.places.storage}</h1></div>
+  <Frame heading title={words.places.storage} command="aws ec2 describe-volumes">
     <List title={w.volumes} none={w.noVolumes} create={[createVolumeForm]}
       columns={[["Name"], ["ID", "p3"], ["Size"], ["Type", "p3"], ["State", "p2"], ["Attached to", "p2"], ["Age", "p3"]]}
       load={async (r) => (await listVolumes(r)).map(volumeRow)} />

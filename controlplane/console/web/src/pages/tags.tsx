@@ -7,8 +7,8 @@ import { Frame } from "../frame.tsx";
 import { FormButton } from "../parts/form-button.tsx";
 import { List, filterOf, formAction, type Row } from "../parts/list.tsx";
 import { go, useRoute } from "../parts/route.ts";
-import { hasWords, textOf } from "../parts/sheet.tsx";
-import { words } from "../words.ts";
+import { textOf } from "../parts/sheet.tsx";
+import { hasWords, words } from "../words.ts";
 import { tagWords as w } from "../words/tags.ts";
 
 function row(r: Tagged): Row {
@@ -36,8 +36,7 @@ export function Tags(): VNode {
   const visible = hasWords(query.get(filterOf(w.title)) ?? "");
   const shown = async (): Promise<Tagged[]> => (await find()).filter((r) => visible(`${r.ResourceARN} ${row(r).cells.map(textOf).join(" ")}`));
   return (
-    <Frame title={words.places.tags} command="aws resourcegroupstaggingapi get-resources">
-      <div class="head"><h1>{words.places.tags}</h1></div>
+    <Frame heading title={words.places.tags} command="aws resourcegroupstaggingapi get-resources">
       <form class="row wrap" onSubmit={search}>
         {filters.map((name) => (
           <input key={`${name} ${query.get(name)}`} class="input narrow" name={name} aria-label={w[name]}

@@ -1,9 +1,9 @@
 /** On an instance's page: its volumes, with the state of their snapshots. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { ec2 } from "../data/api.ts";
+import { ec2, filtered } from "../data/api.ts";
 import { isCD, listISOs } from "../data/cds.ts";
 import { cloud, useCloud, type Instance } from "../data/cloud.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { isoSnapshotOf } from "../data/images.ts";
 import { snapshotsOf, type Snapshot } from "../data/snapshots.ts";
 import { isRootDevice, listVolumes, type Volume } from "../data/volumes.ts";
@@ -23,11 +23,11 @@ interface Listing {
 }
 
 async function load(i: Instance): Promise<Listing> {
-  const volumes = await listVolumes(i.region, { "Filter.1.Name": "attachment.instance-id", "Filter.1.Value": [i.id] });
+  const volumes = await listVolumes(i.region, filtered({ "attachment.instance-id": i.id }));
   volumes.sort((a, b) => Number(isRootDevice(b.device)) - Number(isRootDevice(a.device)) || natural(a.device, b.device));
   if (volumes.length === 0) return { volumes, snapshots: [], failure: null };
-  const direct = { "Filter.1.Name": "volume-id", "Filter.1.Value": volumes.flatMap((v) => [v.id, v.origin || v.id]) };
-  const ofInstance = { "Filter.1.Name": "tag:mica:snapshot-of", "Filter.1.Value": [i.id] };
+  const direct = filtered({ "volume-id": volumes.flatMap((v) => [v.id, v.origin || v.id]) });
+  const ofInstance = filtered({ "tag:mica:snapshot-of": i.id });
   try {
     const found = (await Promise.all([snapshotsOf(i.region, direct), snapshotsOf(i.region, ofInstance)])).flat();
     const snapshots = [...new Map(found.map((s) => [s.id, s])).values()].sort((a, b) => b.at.getTime() - a.at.getTime());
@@ -84,10 +84,8 @@ function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: re
 }
 
 function CDItem({ i, v }: { i: Instance; v: Volume }): VNode {
-  const [name, setName] = useState("");
-  useEffect(() => { // the row needs no name, so a failure is not shown
-    listISOs(i.region).then((all) => setName(all.find((iso) => isoSnapshotOf(iso) === v.source)?.text("name") ?? ""), () => {});
-  }, [v.source]);
+  const [isos] = useLoaded(() => listISOs(i.region), [v.source]); // the row needs no name, so a failure is not shown
+  const name = isos?.find((iso) => isoSnapshotOf(iso) === v.source)?.text("name") ?? "";
   return (
     <li>
       <div><p class="reason"><b>{v.device}</b>, {cdWords.cd(name)}{v.state !== "in-use" && `, ${v.state}`} <span class="id">{v.id}</span></p></div>
@@ -97,13 +95,8 @@ function CDItem({ i, v }: { i: Instance; v: Volume }): VNode {
 }
 
 export function Volumes({ i }: { i: Instance }): VNode {
-  const c = useCloud();
-  const [{ volumes, snapshots, failure }, set] = useState<Listing>({ volumes: [], snapshots: null, failure: null });
-  useEffect(() => {
-    let current = true;
-    load(i).then((got) => current && set(got), (e: unknown) => current && set((was) => ({ ...was, failure: e })));
-    return () => void (current = false);
-  }, [i.id, i.state, c.rest]);
+  const [listing, unlisted] = useLoaded(() => load(i), [i.id, i.state, useCloud().rest], { keep: true });
+  const { volumes = [], snapshots = null, failure } = listing ?? {};
   return (
     <Part title={w.title}>
       <ul class="disks">
@@ -117,7 +110,7 @@ export function Volumes({ i }: { i: Instance }): VNode {
           <button class="btn" onClick={() => openForm(insertCDForm(i, volumes.map((v) => v.device)))}>{cdWords.insert}…</button>
         </div>
       )}
-      <ErrorMessage of={failure} />
+      <ErrorMessage of={unlisted ?? failure} />
     </Part>
   );
 }

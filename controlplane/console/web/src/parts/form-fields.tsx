@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { words } from "../words.ts";
 import type { Choice, Choices, FormField, Value, Values } from "./form.ts";
-import { ErrorMessage } from "./parts.tsx";
+import { ErrorMessage, Tick } from "./parts.tsx";
 
 interface Props<F = FormField> {
   readonly field: F;
@@ -65,9 +65,7 @@ function Several({ field, values, set }: Props<FormField & Choices>): VNode {
   return (
     <fieldset class="field" {...helpID(field)}>
       <legend>{field.label}</legend>
-      <div class="choices">{choices?.map((c) => (
-        <label key={c.value} class="row"><input type="checkbox" class="check" checked={chosen.includes(c.value)} onChange={() => toggle(c.value)} />{c.label}</label>
-      ))}</div>
+      <div class="choices">{choices?.map((c) => <Tick key={c.value} label={c.label} on={chosen.includes(c.value)} set={() => toggle(c.value)} />)}</div>
       <Help of={field} />
       {choices?.length === 0 && failure === null && <span class="help">{field.none ?? words.form.noChoices}</span>}
       <ErrorMessage of={failure} />

@@ -101,3 +101,6 @@ export const confirm = (form: Omit<Form, "danger">): void => show({ ...form, dan
 
 /** Makes choices whose labels are their values. */
 export const choicesOf = (values: readonly string[]): Choice[] => values.map((value) => ({ value, label: value }));
+
+/** Makes choices from labels by value. */
+export const labelled = (labels: Readonly<Record<string, string>>): Choice[] => Object.entries(labels).map(([value, label]) => ({ value, label }));

@@ -1,7 +1,8 @@
 /** Graphs of metrics over the last hour, day or week. */
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { cloudwatch, type Params } from "../data/api.ts";
+import { useLoaded } from "../data/hooks.ts";
 import { words } from "../words.ts";
 
 const w = words.graphs;
@@ -12,7 +13,7 @@ const height = 100;
 const spans = [[60, w.hour], [1500, w.day], [10800, w.week]] as const;
 
 /** A period's number from the left, and its value. */
-export type Point = readonly [x: number, value: number];
+type Point = readonly [x: number, value: number];
 
 /** A metric by its namespace, its name, and names and values of dimensions; or an expression over others. */
 export interface Query { readonly id: string; readonly metric: readonly string[]; readonly stat: string; readonly expression?: string }
@@ -34,21 +35,8 @@ async function load(region: string, queries: readonly Query[], period: number): 
 
 /** The points of each query by its id, asked for every ten seconds while the page is seen. */
 export function usePoints(region: string, queries: readonly Query[], period: number): [Map<string, Point[]>, unknown] {
-  const [data, setData] = useState(new Map<string, Point[]>());
-  const [wrong, setWrong] = useState<unknown>(null);
-  useEffect(() => {
-    let current = true;
-    const look = (): void => {
-      if (document.hidden) return;
-      load(region, queries, period).then((d) => current && (setData(d), setWrong(null)), (e: unknown) => current && setWrong(e));
-    };
-    look();
-    const timer = setInterval(look, 10_000);
-    return () => {
-      current = false;
-      clearInterval(timer);
-    };
-  }, [region, JSON.stringify(queries), period]);
+  const keys = [region, JSON.stringify(queries), period];
+  const [data = new Map<string, Point[]>(), wrong] = useLoaded(() => load(region, queries, period), keys, { keep: true, pause: () => 10_000 });
   return [data, wrong];
 }
 
@@ -85,4 +73,30 @@ export function Graph({ title, lines, shown, top = 0 }: Props): VNode {
       <span class="faint">{values.length > 0 ? w.peak(shown(peak)) : w.noData}</span>
     </figure>
   );
+}
+
+const percent = (value: number): string => `${value.toFixed(value > 0 && value < 10 ? 1 : 0)}%`;
+
+function rate(perSecond: number): string {
+  const power = Math.max(0, Math.min(3, Math.floor(Math.log10(perSecond) / 3)));
+  return `${Math.round(perSecond / 1000 ** power)} ${["B", "kB", "MB", "GB"][power]}/s`;
+}
+
+/** The metrics of an instance or a host. `disk` is the prefix of its disk metrics. A sample counts the bytes of `seconds`. */
+interface Machine { readonly region: string; readonly metric: (name: string) => string[]; readonly disk: string; readonly seconds: number }
+
+/** The graphs of a machine's CPU, memory, disk and network. `empty` is true if the answer has no points. */
+export function useUsage(m: Machine, period: number): [figures: VNode, wrong: unknown, empty: boolean] {
+  const share = { shown: percent, top: 100 }, bytes = { shown: (n: number) => rate(n / m.seconds), top: 1 };
+  const graphs = [
+    { ...share, title: w.cpu, lines: [["CPUUtilization", ""]] },
+    { ...share, title: w.memory, lines: [["MemoryUtilization", ""]] },
+    { ...bytes, title: w.disk, lines: [[`${m.disk}ReadBytes`, w.read], [`${m.disk}WriteBytes`, w.written]] },
+    { ...bytes, title: w.network, lines: [["NetworkIn", w.received], ["NetworkOut", w.sent]] },
+  ] as const;
+  const queries = graphs.flatMap((g) => g.lines.map(([name]) => ({ id: `m${name}`, metric: m.metric(name), stat: "Average" })));
+  const [data, wrong] = usePoints(m.region, queries, period);
+
+  const figures = graphs.map((g) => <Graph {...g} lines={g.lines.map(([name, label]) => ({ label, points: data.get(`m${name}`) ?? [] }))} />);
+  return [<div class="figures">{figures}</div>, wrong, data.size > 0 && [...data.values()].every((points) => points.length === 0)];
 }

@@ -2,12 +2,12 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useCloud } from "../data/cloud.ts";
-import { natural, words } from "../words.ts";
+import { hasWords, natural, words } from "../words.ts";
 import { confirm, openForm, type Form } from "./form.ts";
 import { Copy, Part, ErrorMessage, useWork } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 import { Rows } from "./rows.tsx";
-import { Heading, csv, hasWords, textOf, useChoice, useColumns } from "./sheet.tsx";
+import { Heading, csv, textOf, useChoice, useColumns } from "./sheet.tsx";
 
 export interface Action {
   readonly name: string;

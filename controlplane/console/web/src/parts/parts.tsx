@@ -63,6 +63,10 @@ export function Field({ label, help, children }: { label: string; help?: string;
   return <div class="field"><label for={id}>{label}</label>{children(id)}{help !== undefined && <span class="help">{help}</span>}</div>;
 }
 
+export function Tick({ label, on, set }: { label: string; on: boolean; set: (on: boolean) => void }): VNode {
+  return <label class="row"><input type="checkbox" class="check" checked={on} onChange={(e) => set(e.currentTarget.checked)} />{label}</label>;
+}
+
 /** A dialog of the browser's own: it keeps the keyboard inside, and Esc closes it. */
 export function Dialog({ label, onClose, children }: { label: string; onClose?: () => void; children: ComponentChildren }): VNode {
   const ref = useRef<HTMLDialogElement>(null);
@@ -84,4 +88,10 @@ export function useWork(): [busy: boolean, wrong: unknown, run: (f: () => Promis
     f().catch(setWrong).finally(() => setBusy(false));
   };
   return [busy, wrong, run];
+}
+
+/** Is like `useWork` for what a form does when it is submitted. */
+export function useSubmit(work: () => Promise<void>): [busy: boolean, wrong: unknown, submit: (e: SubmitEvent) => void] {
+  const [busy, wrong, run] = useWork();
+  return [busy, wrong, (e) => (e.preventDefault(), run(work))];
 }

@@ -1,8 +1,7 @@
 /** Where one is: the address, which links, Back and a reload keep. */
-import { useEffect, useReducer } from "preact/hooks";
+import { changeSignal } from "../data/hooks.ts";
 
-const watchers = new Set<() => void>();
-const moved = (): void => watchers.forEach((f) => f());
+const [moved, useMoves] = changeSignal();
 addEventListener("popstate", moved);
 
 export function go(to: string, replace = false): void {
@@ -23,12 +22,7 @@ document.addEventListener("click", (e) => {
 });
 
 export function useRoute(): URL {
-  const [, again] = useReducer((n: number, _: void) => n + 1, 0);
-  useEffect(() => {
-    const f = (): void => again();
-    watchers.add(f);
-    return () => watchers.delete(f) as unknown as void;
-  }, []);
+  useMoves();
   return new URL(location.href);
 }
 

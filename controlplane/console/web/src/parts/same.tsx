@@ -1,7 +1,7 @@
 /** The command that gives what a page shows, or that does what was last done on it. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { about, onDone, type Done } from "../data/api.ts";
+import { onDone, postBody, type Done } from "../data/api.ts";
 import { words } from "../words.ts";
 import { Copy, Dialog } from "./parts.tsx";
 import { useRoute } from "./route.ts";
@@ -12,7 +12,7 @@ const cli = "AWS CLI";
 
 /** Writes calls for each tool that can express all of them. */
 async function toolsFor(calls: readonly Done[]): Promise<Tools> {
-  const each = await Promise.all(calls.map((d): Tools | Promise<Tools> => ("command" in d ? { [cli]: d.command } : about<Tools>(`same/${d.region}/${d.service}`, d.body))));
+  const each = await Promise.all(calls.map((d): Tools | Promise<Tools> => ("command" in d ? { [cli]: d.command } : postBody<Tools>(`same/${d.region}/${d.service}`, d.body))));
   const names = Object.keys(each[0] ?? {}).filter((tool) => each.every((t) => tool in t));
   return Object.fromEntries(names.map((tool) => [tool, each.map((t) => t[tool]).join("\n")]));
 }

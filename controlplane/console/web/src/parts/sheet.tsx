@@ -2,6 +2,7 @@
 import { isValidElement, type ComponentChildren, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import { words } from "../words.ts";
+import { Tick } from "./parts.tsx";
 import { setQuery, useRoute } from "./route.ts";
 
 /** A cell of a spreadsheet: quoted, and never taken for a formula, even if an import trims leading spaces. */
@@ -36,7 +37,7 @@ export function useColumns(table: string, all: readonly string[], off: readonly 
   return [(title) => !hidden.includes(title), (
     <details class="menu p2">
       <summary class="copy">{words.sheet.columns}</summary>
-      <div>{all.slice(1).map((title) => <label key={title} class="row"><input type="checkbox" class="check" checked={!hidden.includes(title)} onChange={() => toggle(title)} />{title}</label>)}</div>
+      <div>{all.slice(1).map((title) => <Tick key={title} label={title} on={!hidden.includes(title)} set={() => toggle(title)} />)}</div>
     </details>
   )];
 }
@@ -49,10 +50,4 @@ export function useChoice(): [chosen: ReadonlySet<string>, toggle: (id: string) 
     return next.delete(id) ? next : next.add(id);
   });
   return [chosen, toggle, (ids) => set(new Set(ids))];
-}
-
-/** Every word has to be somewhere in a text. */
-export function hasWords(wanted: string): (text: string) => boolean {
-  const all = wanted.toLowerCase().split(/\s+/);
-  return (text) => all.every((w) => text.toLowerCase().includes(w));
 }

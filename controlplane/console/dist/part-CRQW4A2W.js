@@ -1,1 +1,0 @@
-import{c as n}from"/console/part-6536X2FV.js";import{U as o,b as r,ba as t,ea as m}from"/console/part-AJA7VYT6.js";function l({label:e,form:s}){let[,a,i]=m();return o(r,{children:[o(t,{of:a}),o("button",{class:"btn small",onClick:()=>i(async()=>n(await s())),children:[e,"…"]})]})}export{l as a};

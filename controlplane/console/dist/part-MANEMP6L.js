@@ -1,1 +1,0 @@
-import{c as r}from"/console/part-YNNLY2VD.js";import{d as o,f as l}from"/console/part-AJA7VYT6.js";function k(d,s=!1){let i=r(),[f,u]=o([void 0,null]);return l(()=>{let e=!0,t=()=>{d().then(n=>e&&u([n??null,null]),n=>e&&u(([a])=>[a,n]))},c=s?setInterval(()=>document.hidden||t(),5e3):void 0;return t(),()=>{e=!1,clearInterval(c)}},[i.rest]),f}export{k as a};

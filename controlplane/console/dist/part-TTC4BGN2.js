@@ -1,0 +1,1 @@
+var o=r=>btoa(Array.from(typeof r=="string"?new TextEncoder().encode(r):r,t=>String.fromCharCode(t)).join("")),n=r=>Uint8Array.from(atob(r.replace(/-/g,"+").replace(/_/g,"/")),t=>t.charCodeAt(0)),e=r=>Array.from(crypto.getRandomValues(new Uint8Array(r)),t=>t.toString(16).padStart(2,"0")).join("");export{o as a,n as b,e as c};
