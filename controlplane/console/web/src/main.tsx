@@ -57,7 +57,7 @@ function Console(): VNode | null {
   const c = useCloud();
   const [asked, setAsked] = useState(false);
   const [ended, setEnded] = useState(false);
-  const [wrong, setWrong] = useState<unknown>(null); // with a sign-in link, or with what an issuer sent
+  const [error, setError] = useState<unknown>(null); // of a sign-in link, or of what an issuer sent
   const begin = (s: Session): void => {
     setEnded(false);
     // The most used pages are fetched behind the first view, so that they open at once.
@@ -68,9 +68,9 @@ function Console(): VNode | null {
     const code = location.hash.match(/^#code=([\w-]+)$/)?.[1]; // of a link that `mica console-login` printed
     const vouched = comeBack(location.hash);
     if (code !== undefined || vouched !== null) go("/", true);
-    (vouched ?? (code !== undefined ? json<Session>("session", "POST", { Link: code }) : json<Session>("session"))).then(begin, (e: unknown) => setWrong(vouched === null && code === undefined ? null : e)).finally(() => setAsked(true));
+    (vouched ?? (code !== undefined ? json<Session>("session", "POST", { Link: code }) : json<Session>("session"))).then(begin, (e: unknown) => setError(vouched === null && code === undefined ? null : e)).finally(() => setAsked(true));
   }, []);
-  if (c.session === null) return asked ? <SignIn then={begin} wrong={wrong} /> : null;
+  if (c.session === null) return asked ? <SignIn then={begin} error={error} /> : null;
   return (
     <>
       <Page />

@@ -16,8 +16,8 @@ function summary(r: RosterResult): string {
 }
 
 function Preview({ name, file, options }: { name: string; file: File; options: ImportOptions }): VNode {
-  const [result, wrong] = useLoaded(() => importRoster(name, file, options, true), [file, JSON.stringify(options)], { clear: true });
-  if (result === undefined) return wrong === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={wrong} />;
+  const [result, error] = useLoaded(() => importRoster(name, file, options, true), [file, JSON.stringify(options)], { clear: true });
+  if (result === undefined) return error === null ? <p class="quiet">{w.reading}</p> : <ErrorMessage of={error} />;
   const f = result.format, columns = (f.columns ?? []).map((c) => `${c.number}=${c.field}`).join(", ");
   return (
     <>

@@ -23,8 +23,8 @@ const orderOf = (v: Values): Recipes["vpc"] => ({
 
 /** The subnets that the wizard will create, or why it cannot. */
 function Subnets({ order }: { order: Recipes["vpc"] }): VNode | null {
-  const [subnets, wrong] = useTypedAnswer<Recipes["subnet"][]>("vpc-plan", JSON.stringify(order));
-  if (subnets === undefined) return wrong === null ? null : <p class="quiet">{messageOf(wrong)}</p>;
+  const [subnets, error] = useTypedAnswer<Recipes["subnet"][]>("vpc-plan", JSON.stringify(order));
+  if (subnets === undefined) return error === null ? null : <p class="quiet">{messageOf(error)}</p>;
   if (subnets.length === 0) return <p class="quiet">{w.noSubnets}</p>;
   const rows = subnets.map((s) => <><dt>{s.name}</dt><dd>{s.cidr} <span class="faint p2">{s.zone}</span></dd></>);
   return <><h3>{w.preview}</h3><dl class="facts details">{rows}</dl></>;

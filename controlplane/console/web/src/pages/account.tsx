@@ -40,7 +40,7 @@ function Log(): VNode {
   const find = useRoute().searchParams.get("find") ?? "";
   const [events, set] = useState<readonly Event[] | null>(null);
   const [more, setMore] = useState<Readonly<Record<string, string>>>({});
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const regions = c.regions;
   const look = (tokens: Readonly<Record<string, string>> | null): void => run(async () => {
     const by = /^[A-Z][A-Za-z]+$/.test(find) ? "EventName" : /^[a-z]+-[0-9a-f]{8,}$/.test(find) ? "ResourceName" : "Username";
@@ -55,19 +55,19 @@ function Log(): VNode {
   return (
     <>
       <div class="row wrap"><DraftInput class="input narrow" value={find} placeholder={w.find} aria-label={w.find} commit={(typed) => setQuery("find", typed.trim())} /><button class="btn" disabled={busy} onClick={() => look(null)}>{w.again}</button></div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       {events !== null && (events.length === 0 ? <p class="quiet">{w.noEvents}</p> : (
         <table class="table">
           <thead><tr><th>{w.when}</th><th>{w.what}</th><th class="p2">{w.who}</th><th class="p2">{w.with}</th><th class="p3">{w.from}</th></tr></thead>
           <tbody>{events.map((e) => {
             const details = JSON.parse(e.CloudTrailEvent) as Details, at = new Date(e.EventTime * 1000);
-            const things = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((r) => r !== "");
+            const resources = (e.Resources ?? []).map((r) => r.ResourceName ?? "").filter((r) => r !== "");
             return (
               <tr key={e.EventId}>
                 <td><time title={moment(at)}>{w.ago(since(at))}</time></td>
-                <td class="tall"><span class="row"><Mark is={details.errorCode === undefined ? "done" : "no"} />{details.errorCode !== undefined && <span class="said">{w.refused}</span>}{e.EventName}</span>{details.errorCode !== undefined && <p class="why">{details.errorMessage ?? details.errorCode}</p>}<span class="sub">{e.Username} {things[0]}</span></td>
+                <td class="tall"><span class="row"><Mark is={details.errorCode === undefined ? "done" : "no"} />{details.errorCode !== undefined && <span class="said">{w.refused}</span>}{e.EventName}</span>{details.errorCode !== undefined && <p class="why">{details.errorMessage ?? details.errorCode}</p>}<span class="sub">{e.Username} {resources[0]}</span></td>
                 <td class="p2"><span class="name">{e.Username}</span></td>
-                <td class="p2">{things.slice(0, 1).map((t) => (t.startsWith("i-") && cloud.instances.has(t) ? <a class="link" href={`/instances/${t}`}>{cloud.instances.get(t)?.name || t}</a> : <span class="id name" title={t}>{t}</span>))}{things.length > 1 && <span class="faint"> +{count(things.length - 1)}</span>}</td>
+                <td class="p2">{resources.slice(0, 1).map((t) => (t.startsWith("i-") && cloud.instances.has(t) ? <a class="link" href={`/instances/${t}`}>{cloud.instances.get(t)?.name || t}</a> : <span class="id name" title={t}>{t}</span>))}{resources.length > 1 && <span class="faint"> +{count(resources.length - 1)}</span>}</td>
                 <td class="p3 quiet">{details.sourceIPAddress}</td>
               </tr>
             );

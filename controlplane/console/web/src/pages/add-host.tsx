@@ -14,9 +14,9 @@ import { addHost as w } from "../words/add-host.ts";
 
 /** The button that starts the dialog. */
 export function AddHost(): VNode {
-  const [, wrong, run] = useWork();
+  const [, error, run] = useWork();
   const start = (): void => run(async () => openForm(addHostForm(await joining())));
-  return <><button class="btn push" onClick={start}>{w.action}</button><ErrorMessage of={wrong} /></>;
+  return <><button class="btn push" onClick={start}>{w.action}</button><ErrorMessage of={error} /></>;
 }
 
 function addHostForm(before: Joining): Form {
@@ -55,7 +55,7 @@ function Commands({ server, token }: { server: Joining; token: JoinToken }): VNo
 
 /** Shows whether the host that used a token is up. */
 function Arrival({ token }: { token: string }): VNode {
-  const [seen, wrong] = useLoaded(async () => {
+  const [seen, error] = useLoaded(async () => {
     const id = (await joining(token)).UsedBy;
     const hosts = id === "" ? [] : await json<Host[]>("operator/hosts");
     return { joined: id !== "", host: hosts.find((h) => h.ID === id) };
@@ -63,5 +63,5 @@ function Arrival({ token }: { token: string }): VNode {
   const up = seen?.host?.Up === true;
   useEffect(() => void (up && cloud.refresh()), [up]);
   const text = up ? w.up(seen.host?.Name ?? "") : seen?.joined ? w.connecting : w.waiting;
-  return <><p role="status"><Condition is={up ? "running" : "pending"}>{text}</Condition></p><ErrorMessage of={wrong} /></>;
+  return <><p role="status"><Condition is={up ? "running" : "pending"}>{text}</Condition></p><ErrorMessage of={error} /></>;
 }

@@ -28,12 +28,12 @@ function rows(backup: string, items: readonly BackupItem[]): Row[] {
 
 export function BackupContents({ id }: { id: string }): VNode {
   // The server reads the backup's saved state for this, and a backup does not change, so the page asks once.
-  const things = useMemo(async () => rows(id, await json<BackupItem[]>(`operator/backups/${id}/contents`)), [id]), t = w.itemColumns;
+  const contents = useMemo(async () => rows(id, await json<BackupItem[]>(`operator/backups/${id}/contents`)), [id]), t = w.itemColumns;
   return (
     <>
       <div class="head"><h1>{w.contentsOf(id)}</h1><a href="/backups">{w.back}</a></div>
       <List global title={w.contents} none={w.empty}
-        columns={[[t.name], [t.kind, "p2"], [t.account, "p2"], [t.size, "num p2"], [t.id, "p3"]]} load={() => things} />
+        columns={[[t.name], [t.kind, "p2"], [t.account, "p2"], [t.size, "num p2"], [t.id, "p3"]]} load={() => contents} />
     </>
   );
 }

@@ -90,7 +90,7 @@ function History({ all, busy, run }: { all: readonly Backup[]; busy: boolean; ru
 }
 
 function Configured({ state, failure }: { state: BackupStatus; failure: unknown }): VNode {
-  const [busy, wrong, work] = useWork();
+  const [busy, error, work] = useWork();
   const [status, setStatus] = useState("");
   const run: Run = (text, f) => work(async () => {
     setStatus(text);
@@ -112,7 +112,7 @@ function Configured({ state, failure }: { state: BackupStatus; failure: unknown 
         {state.upgrading === true && <p class="notice warn">{w.upgrading}</p>}
         <Facts of={state} />
         <p role="status" class={status === "" ? "said" : "notice"}>{status}</p>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
       </div>
       <History all={state.records ?? []} busy={busy} run={run} />
       <Part title={w.whole}><p>{w.wholeText}</p><Command text={`mica backup restore ${quoted(state.place ?? "")} --key @backup.key --up`} /></Part>

@@ -60,12 +60,12 @@ const studentRow = (c: Class, s: Student): Row => ({
 });
 
 function Actions({ of: c }: { of: Class }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const download = (): void => run(async () => save(`${c.name}-usage.csv`, await classUsage(c)));
   return (
     <span class="push row wrap">
       <FormButton label={w.stop} form={() => stopForm(c.name)} />
-      <ErrorMessage of={wrong} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
+      <ErrorMessage of={error} /><button class="btn small" disabled={busy} onClick={download}>{w.export}</button>
       <FormButton label={w.change} form={() => settingsForm(c)} />
       <FormButton label={w.delete} form={() => deleteForm(c.name)} />
     </span>
@@ -73,8 +73,8 @@ function Actions({ of: c }: { of: Class }): VNode {
 }
 
 function ClassPage({ name }: { name: string }): VNode {
-  const [c, wrong] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
-  if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : wrong} /></>;
+  const [c, error] = useResource(async () => (await listClasses()).find((other) => other.name === name), true);
+  if (!c) return <><h1>{name}</h1><ErrorMessage of={c === null ? w.gone(name) : error} /></>;
   const settings = [
     [t.ends, lastDay(c.ends)], [t.budget, budgetOf(c)], [w.maxRunTime, c.max_run_time], [w.idleStop, c.idle_stop],
     ...Object.entries(c.quotas ?? {}).map(([quota, limit]) => [quotaLabels[quota] ?? quota, count(limit)]),

@@ -80,7 +80,7 @@ const connectionRows = async (e: Resource): Promise<Row[]> => (await partsOf(e, 
 
 export function ClientVpn({ id }: { id: string }): VNode {
   const [e, failure] = useResource(async () => (await cloud.inAllRegions((r) => describe(r, "clientVpn", { "endpoint-id": id })))[0]);
-  const [, wrong, run] = useWork();
+  const [, error, run] = useWork();
   if (e === null) return <p>{words.rules.missing(id)}</p>;
   if (e === undefined) return <ErrorMessage of={failure} />;
   const download = async (): Promise<void> => save(`${id}.ovpn`, (await call(e, "ExportClientVpnClientConfiguration")).text("clientConfiguration"));
@@ -96,7 +96,7 @@ export function ClientVpn({ id }: { id: string }): VNode {
         <button class="btn small" onClick={() => openForm(editEndpointForm(e))}>{w.edit}…</button>
         <button class="btn small" onClick={() => openForm(revocationsForm(e))}>{w.revocations}…</button>
       </div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <List
         global polled title={w.connection.title} none={w.connection.none} load={() => connectionRows(e)}
         columns={[["Client", "long"], ["State"], ["Address", "p2"], ["Connected", "p2"]]}

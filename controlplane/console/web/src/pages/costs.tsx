@@ -64,7 +64,7 @@ function totalsOf(report: Report): Row[] {
 
 function Results({ query }: { query: Query }): VNode {
   const [report, failure] = useAnswer(() => loadReport(query));
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   if (report === undefined) return <ErrorMessage of={failure} />;
   if (report.rows.length === 0) return <p class="quiet">{w.none}</p>;
   const { currency, forecast } = report, groups = totalsOf(report), total = totalOf(groups), quantities = query.by === "usage-type";
@@ -77,7 +77,7 @@ function Results({ query }: { query: Query }): VNode {
       </dl>
       <CostChart report={report} groups={groups.map((g) => g.group)} />
       <Part title={w.breakdown} more={<button class="btn small push" disabled={busy} onClick={download}>{w.export}</button>}>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
         <table class="table breakdown">
           <thead>
             <tr><th>{groupName(query.by)}</th>{quantities && <th class="num p2">{w.quantity}</th>}<th class="num">{w.cost}</th><th class="p2">{w.share}</th></tr>

@@ -18,11 +18,11 @@ const Cell = ({ of }: { of: ExerciseProgress }): VNode => (
 
 /** Shows the students of a class. Without `ofClass`, it shows all accounts that have completed a step. */
 export function CourseProgress({ ofClass = "" }: { ofClass?: string }): VNode {
-  const [rows, wrong] = useResource(() => listProgress(ofClass), true);
+  const [rows, error] = useResource(() => listProgress(ofClass), true);
   const columns = rows?.[0]?.Exercises;
   return (
     <Part title={w.title}>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       {rows?.length === 0 && <p class="quiet">{w.none}</p>}
       {columns && (
         <div class="course-progress" tabIndex={0}>

@@ -20,10 +20,10 @@ const Count = ({ done, all }: { done: number; all: number }): VNode => (
 
 export function Exercises(): VNode {
   const region = useCloud().firstRegion;
-  const [all, wrong] = useResource(() => listExercises(region));
+  const [all, error] = useResource(() => listExercises(region));
   return (
     <Part title={w.title}>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <ol class="course exercises">
         {all?.map((e, n) => (
           <li key={e.ExerciseId}>
@@ -121,10 +121,10 @@ export function ExercisePage({ id }: { id: string }): VNode {
   const regions = useCloud().regions, { searchParams, search } = useRoute();
   const region = regions.find((r) => r === searchParams.get("region")) ?? regions[0] ?? "";
   const way: Way = searchParams.get("way") === "cli" ? "cli" : "console";
-  const [loaded, wrong] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));
+  const [loaded, error] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));
   const [passed, setPassed] = useState<readonly string[]>([]);
   const command = `mica course show ${encodeURIComponent(id)}`;
-  if (!loaded) return <Frame title={words.learn.title} command="mica course list"><ErrorMessage of={wrong} /></Frame>;
+  if (!loaded) return <Frame title={words.learn.title} command="mica course list"><ErrorMessage of={error} /></Frame>;
   const [exercise, all] = loaded, index = all.findIndex((e) => e.ExerciseId === id), next = all[index + 1];
   const isDone = (s: Step): boolean => s.CompletedAt !== undefined || passed.includes(s.StepId);
   const choice = (name: string, value: string, label: string, on: boolean): VNode =>

@@ -50,7 +50,7 @@ async function deviceRows(user: string): Promise<Row[]> {
 
 /** Only the user who is signed in can add a device here, because the secret belongs on that user's phone. */
 export function Devices({ user }: { user: string }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [leftOver, setLeftOver] = useState<unknown>(null);
   const add = (): void => run(async () => {
     setLeftOver(null);
@@ -60,7 +60,7 @@ export function Devices({ user }: { user: string }): VNode {
   return (
     <div class="stack">
       <List global title={mfa.title} none={mfa.none} columns={[[common.name], [common.age]]} more={button} load={() => deviceRows(user)} />
-      <ErrorMessage of={wrong ?? leftOver} />
+      <ErrorMessage of={error ?? leftOver} />
     </div>
   );
 }

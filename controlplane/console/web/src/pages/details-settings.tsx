@@ -15,10 +15,10 @@ import { settingWords as w } from "../words/instance-settings.ts";
 
 /** A button that prepares a form and opens it. It is disabled while the instance starts or stops. */
 function Change({ i, label, form }: { i: Instance; label: string; form: () => Promise<Form> }): VNode | null {
-  const [, wrong, run] = useWork();
+  const [, error, run] = useWork();
   if (i.state === "terminated") return null;
   const settled = i.state === "running" || i.state === "stopped" || i.state === "failed";
-  return <><button class="btn plain small" disabled={!settled} onClick={() => run(() => form().then(openForm))}>{label}</button><ErrorMessage of={wrong} /></>;
+  return <><button class="btn plain small" disabled={!settled} onClick={() => run(() => form().then(openForm))}>{label}</button><ErrorMessage of={error} /></>;
 }
 
 export function SizeSetting({ i }: { i: Instance }): VNode {

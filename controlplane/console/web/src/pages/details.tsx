@@ -25,7 +25,7 @@ interface Props {
 
 function Setting({ i, label, read, write, choices, children }: Props): VNode {
   const [edit, setEdit] = useState<{ was: string; typed: string } | null>(null);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   if (edit === null) {
     const begin = (): void => setEdit({ was: read(i), typed: read(i) });
     return <><dt>{label}</dt><dd class="setting">{read(i)}{write !== null && <button class="btn plain small" aria-label={`${w.change}: ${label}`} onClick={begin}>{w.change}</button>}{children}</dd></>;
@@ -53,7 +53,7 @@ function Setting({ i, label, read, write, choices, children }: Props): VNode {
           <button class="btn small" disabled={busy || write === null}>{w.save}</button>
           <button type="button" class="btn plain small" onClick={() => setEdit(null)}>{w.cancel}</button>
         </form>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
       </dd>
     </>
   );
@@ -70,7 +70,7 @@ export function Details({ i }: { i: Instance }): VNode {
   const move = (host: string): Promise<void> => json(`operator/instances/${i.id}/migrate?to=${encodeURIComponent(host)}`, "POST").then(() => setTo(host));
   const host = (): string => c.hosts.find((h) => h.ID === c.hostOf.get(i.id))?.Name ?? "";
   const near = c.hosts.filter((h) => h.Zone === i.zone && h.Up).map((h) => h.Name);
-  const [busy, wrong, add] = useSubmit(() => {
+  const [busy, error, add] = useSubmit(() => {
     const [key = "", ...value] = typed.split("=");
     return tag(key)(value.join("=")).then(() => setTyped(""));
   });
@@ -97,7 +97,7 @@ export function Details({ i }: { i: Instance }): VNode {
         <input class="input" required aria-label={w.tag} placeholder={w.tagForm} value={typed} onInput={(e) => setTyped(e.currentTarget.value)} />
         <button class="btn" disabled={busy}>{w.add}</button>
       </form>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </Part>
   );
 }

@@ -23,7 +23,7 @@ function State({ d }: { d: Device }): VNode {
 }
 
 function Line({ d }: { d: Device }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const unused = d.state !== "in-use" && d.state !== "releasing";
   const wipeable = unused && d.used_by !== undefined && d.account === undefined && d.no_wipe !== true;
   const toggle = (): void => run(() => changeDevice(d, d.disabled === true ? "enable" : "disable").then(() => cloud.refresh()));
@@ -33,7 +33,7 @@ function Line({ d }: { d: Device }): VNode {
       <td class="tall">{d.description}<p class="why">{d.id}</p></td>
       <td class="p2">{d.host_name}</td>
       <td class="tall">{d.class}{d.account !== undefined && <p class="why">{w.grantedTo(accountName(d.account))}</p>}</td>
-      <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<ErrorMessage of={wrong} /></td>
+      <td class="tall"><State d={d} />{d.reason !== undefined && <p class="why">{d.reason}</p>}<ErrorMessage of={error} /></td>
       <td class="p3">{user}</td>
       <td class="num"><span class="row">
         {wipeable && <button class="btn small" onClick={() => openForm(wipedForm(d))}>{w.wiped.label}…</button>}

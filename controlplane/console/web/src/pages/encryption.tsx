@@ -33,7 +33,7 @@ function Status({ of }: { of: HostEncryption }): VNode {
 
 export function Encryption(): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/encryption"), true);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   const enabled = state.State !== "off" && state.State !== "turning off";
   return (
@@ -43,7 +43,7 @@ export function Encryption(): VNode | null {
         <button class="btn small" onClick={() => openForm(enabled ? offForm : onForm(state))}>{enabled ? w.turnOff : w.turnOn}…</button>
       </span>
     }>
-      <ErrorMessage of={wrong ?? failure} />
+      <ErrorMessage of={error ?? failure} />
       <p class="quiet">{w.states[state.State]} {enabled && w.rotation(daysOf(state))}</p>
       {state.State !== "off" && state.Hosts !== null && state.Hosts.length > 0 && (
         <table class="table">

@@ -89,7 +89,7 @@ function Actions({ experiment, targets }: Details): VNode {
 
 function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
   const [details, failure] = useResource(() => ignoring(loadDetails(region, id), "ResourceNotFoundException"), true);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   if (details === undefined || details === null) return <><ErrorMessage of={failure} />{details === null && <p class="quiet">{w.missing}</p>}</>;
   const e = details.experiment, alarms = e.stopConditions.flatMap((s) => s.value?.replace(/^.*?:alarm:/, "") ?? []);
   return (
@@ -104,7 +104,7 @@ function ExperimentPage({ region, id }: { region: string; id: string }): VNode {
         <dt>{w.alarm}</dt><dd>{alarms.join(", ") || w.noAlarm}</dd>
         <dt>{w.role}</dt><dd>{e.roleArn}</dd>
       </dl>
-      <ErrorMessage of={wrong ?? failure} />
+      <ErrorMessage of={error ?? failure} />
       {canStop(e) && <div class="row"><button class="btn" disabled={busy} onClick={() => run(() => stopExperiment(region, e.id))}>{w.stop}</button></div>}
       <Actions {...details} />
     </>

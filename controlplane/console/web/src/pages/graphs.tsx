@@ -12,12 +12,12 @@ const w = words.graphs;
 export function Graphs({ i }: { i: Instance }): VNode {
   const [period, choice] = usePeriod();
   const metric = (name: string): string[] => ["AWS/EC2", name, "InstanceId", i.id];
-  const [figures, wrong] = useUsage({ region: i.region, metric, disk: "EBS", seconds: 60 }, period);
+  const [figures, error] = useUsage({ region: i.region, metric, disk: "EBS", seconds: 60 }, period);
   const alarm = createAlarm(i);
   return (
     <div class="graphs">
       <Part title={w.title} more={<>{choice}<button class="btn small" onClick={() => openForm(alarm)}>{alarm.action}…</button></>}>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
         {figures}
       </Part>
     </div>

@@ -21,12 +21,12 @@ const squares = 400;
 export function Home(): VNode {
   const c = useFleet();
   const all = [...c.instances.values()].filter((i) => i.state !== "terminated").sort(byNeed);
-  const wrong = all.filter((i) => i.state === "failed");
+  const broken = all.filter((i) => i.state === "failed");
   const moving = all.filter((i) => i.state === "pending" || i.state === "stopping" || i.state === "moving");
   const down = c.hosts.filter((h) => !h.Up || h.Trouble !== "");
   const failed = useEverywhere((r) => [snapshotsOf(r).then(lastFailures)]);
   const operators = useOperatorProblems(c);
-  const n = wrong.length + down.length + failed.length + operators.length;
+  const n = broken.length + down.length + failed.length + operators.length;
   const known = c.failure === null && (c.loaded || all.length > 0);
   if (known && all.length === 0 && n === 0 && c.fleet.Instances.length === 0) return <Frame title={words.places.home} command="aws ec2 describe-instances"><div class="head"><h1>{words.places.home}</h1></div><Empty /></Frame>;
   return (
@@ -34,7 +34,7 @@ export function Home(): VNode {
       <div class="head"><h1>{n > 0 ? words.home.wrong(n) : known ? words.home.well : words.places.home}</h1><p class="sum">{known && <Summary c={c} own={all} />}</p></div>
       <div class={c.hosts.length > 0 ? "home" : "home alone"}>
         <div class="stack">
-          {n > 0 && <ul class="events">{operators}{down.map((h) => <Down h={h} />)}{wrong.map((i) => <Stopped i={i} />)}{failed.slice(0, written).map((s) => <FailedSnapshot s={s} all={all} />)}</ul>}
+          {n > 0 && <ul class="events">{operators}{down.map((h) => <Down h={h} />)}{broken.map((i) => <Stopped i={i} />)}{failed.slice(0, written).map((s) => <FailedSnapshot s={s} all={all} />)}</ul>}
           {c.loaded && <Later load={async () => (await import("./attention.tsx")).Attention} with={{}} />}
           {moving.length > 0 && (
             <Part title={words.home.motion}>
@@ -110,11 +110,11 @@ function Kind({ name, list }: { name: string; list: readonly Instance[] }): VNod
 }
 
 function Stopped({ i }: { i: Instance }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   return (
     <li class="event">
       <Mark is="failed" />
-      <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {words.home.stopped}</p><p class="why">{i.why}</p><ErrorMessage of={wrong} /></div>
+      <div><p><a class="name" href={`/instances/${i.id}`}><b>{i.name || i.id}</b></a> {words.home.stopped}</p><p class="why">{i.why}</p><ErrorMessage of={error} /></div>
       <button class="btn" disabled={busy} onClick={() => run(async () => void await ec2(i.region, "StartInstances", { InstanceId: [i.id] }))}>{words.home.start}</button>
     </li>
   );

@@ -33,9 +33,9 @@ function Layer({ n, title, what, children }: { n: number; title: string; what: C
 }
 
 export function Hood({ i }: { i: Instance }): VNode {
-  const [e, wrong] = useLoaded(() => json<InstanceExplanation>(`operator/instances/${i.id}`), [i], { keep: true });
+  const [e, error] = useLoaded(() => json<InstanceExplanation>(`operator/instances/${i.id}`), [i], { keep: true });
   const follow = useRoute().searchParams.get("follow") ?? "";
-  if (e === undefined) return <ErrorMessage of={wrong} />;
+  if (e === undefined) return <ErrorMessage of={error} />;
   const boot = e.Boots?.at(-1), on = e.OnHost as OnHost | undefined, net = on?.network ?? [];
   const tap = net.find((o) => o.Kind === "tap")?.Name;
   const names: readonly (readonly [string, string | undefined])[] = [[w.port, tap], ["MAC", e.Interfaces?.[0]?.MAC], [w.address, i.address], [w.interface, e.Interfaces?.[0]?.ID], [w.instance, i.id]];
@@ -45,7 +45,7 @@ export function Hood({ i }: { i: Instance }): VNode {
       <div class="row wrap follow"><span class="quiet">{w.follow}</span>
         {names.map(([what, name]) => name !== undefined && name !== "" && <button key={what} class={follow === name ? "chip on" : "chip"} aria-pressed={follow === name} onClick={() => setQuery("follow", follow === name ? "" : name)}><b>{what}</b> {name}</button>)}
       </div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <ol class="layers">
         <Layer n={1} title={w.call} what={w.callWhat}><Log key={i.state} row={i.id} /><Command text={`mica log show | grep ${i.id}`} /></Layer>
         <Layer n={2} title={w.place} what={e.Host === null ? w.nowhere : w.on(e.Host.Name)}><p>{boot?.Placement}</p><Command text="mica host list" /></Layer>

@@ -9,7 +9,7 @@ import { hostWords } from "../words/hosts.ts";
 export function HostGraphs({ host, all }: { host: Host; all: readonly Host[] }): VNode {
   const [period, periodMenu] = usePeriod();
   const metric = (name: string): string[] => ["Mica/Hosts", name, "HostId", host.ID];
-  const [figures, wrong, empty] = useUsage({ region: host.Region, metric, disk: "Disk", seconds: 10 }, period);
+  const [figures, error, empty] = useUsage({ region: host.Region, metric, disk: "Disk", seconds: 10 }, period);
   const why = !host.Up ? hostWords.down(host.Name) : host.Guests === 0 ? hostWords.idle(host.Name) : empty ? hostWords.noMetrics : "";
   const hostMenu = (
     <select aria-label={hostWords.host} value={host.ID} onChange={(e) => setQuery("host", e.currentTarget.value)}>
@@ -19,7 +19,7 @@ export function HostGraphs({ host, all }: { host: Host; all: readonly Host[] }):
   return (
     <div class="graphs host">
       <Part title={hostWords.usage} more={<>{all.length > 1 && hostMenu}{periodMenu}</>}>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
         {why !== "" && <p class="quiet">{why}</p>}
         {figures}
       </Part>

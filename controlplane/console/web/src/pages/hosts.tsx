@@ -53,13 +53,13 @@ export function Hosts(): VNode {
 interface Check { readonly name: string; readonly status: "PASS" | "WARN" | "FAIL"; readonly detail: string; readonly fix?: string }
 
 function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
-  const [checks, wrong] = useLoaded(() => json<Check[]>(`operator/hosts/${h.ID}/doctor`), [h.ID]);
+  const [checks, error] = useLoaded(() => json<Check[]>(`operator/hosts/${h.ID}/doctor`), [h.ID]);
   const found = checks?.filter((c) => c.status !== "PASS") ?? [];
   return (
     <Dialog label={h.Name} onClose={close}>
       <div class="again findings">
-        <h2>{h.Name}</h2><ErrorMessage of={wrong} />
-        {wrong === null && <p role="status">{checks === undefined ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
+        <h2>{h.Name}</h2><ErrorMessage of={error} />
+        {error === null && <p role="status">{checks === undefined ? w.checking : w.passed(checks.length - found.length, checks.length)}</p>}
         {found.map((c) => <div key={c.name} class="event"><Mark is={c.status === "FAIL" ? "failed" : "warn"} /><div><p><b>{c.name}</b>: {c.detail}</p>{c.fix !== undefined && <p class="why">{c.fix}</p>}</div></div>)}
         <Command text="mica doctor" />
         <button class="btn" onClick={close}>{words.close}</button>
@@ -72,13 +72,13 @@ function Doctor({ h, close }: { h: Host; close: () => void }): VNode {
 const listed = 50;
 
 function HostData({ h, close }: { h: Host; close: () => void }): VNode {
-  const [detail, wrong] = useLoaded(() => json<HostDetail>(`operator/hosts/${h.ID}`), [h.ID]);
+  const [detail, error] = useLoaded(() => json<HostDetail>(`operator/hosts/${h.ID}`), [h.ID]);
   const all = detail?.Only ?? [], lost = all.filter((i) => i.saved === undefined);
   return (
     <Dialog label={dataWords.title(h.Name)} onClose={close}>
       <div class="again findings">
-        <h2>{dataWords.title(h.Name)}</h2><ErrorMessage of={wrong} />
-        {wrong === null && <p role="status">{detail === undefined ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
+        <h2>{dataWords.title(h.Name)}</h2><ErrorMessage of={error} />
+        {error === null && <p role="status">{detail === undefined ? w.checking : dataWords.sum(h.Name, lost.length, all.length - lost.length)}</p>}
         {[...lost, ...all.filter((i) => i.saved !== undefined)].slice(0, listed).map((i) => (
           <div key={i.id} class="event">
             <Mark is={i.saved === undefined ? "failed" : "warn"} />
@@ -113,7 +113,7 @@ function Scheduling({ h, busy, run }: { h: Host; busy: boolean; run: (f: () => P
 }
 
 function Line({ h }: { h: Host }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [checking, check] = useState(false);
   const [showsData, showData] = useState(false);
   const stopped = drainedFrom(h).length;
@@ -129,7 +129,7 @@ function Line({ h }: { h: Host }): VNode {
         {h.CoresProblem !== undefined && h.CoresProblem !== "" && <p class="why">{coreWords.problem(h.CoresProblem)}</p>}
         {stopped > 0 && <p class="why">{hostWords.stoppedByDrain(stopped)}</p>}
         {stopped > 0 && !h.Cordoned && <button class="btn small" onClick={() => openForm(startDrainedForm(h))}>{words.actions.start}…</button>}
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
       </td>
       <Amount used={h.UsedMemoryMiB} of={h.MemoryMiB} />
       <td class="num p3">{h.UsedVCPUs} <span class="faint">of {h.VCPUs}{h.Arch === "arm64" && ", arm64"}</span></td>

@@ -37,11 +37,11 @@ async function inlineRows(p: Principal): Promise<Row[]> {
 
 function Trust({ role }: { role: string }): VNode {
   const [document, failure] = useAnswer(() => trustDocument(role));
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const edit = <button class="btn small" disabled={busy} onClick={() => run(async () => openForm(await editTrust(role)))}>{roles.editTrust}…</button>;
   return (
     <Part title={roles.trust} more={<span class="push row">{edit}</span>}>
-      <ErrorMessage of={wrong ?? failure} />
+      <ErrorMessage of={error ?? failure} />
       {document !== undefined && <pre class="out" tabIndex={0}>{document}</pre>}
     </Part>
   );
@@ -50,7 +50,7 @@ function Trust({ role }: { role: string }): VNode {
 export function Identity({ kind, name }: { kind: string; name: string }): VNode {
   const isUser = kind === "users", p: Principal = { kind: isUser ? "User" : "Role", name };
   const texts = isUser ? users : roles, noun = p.kind.toLowerCase();
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const remove = (): void => run(async () => openForm(await (isUser ? deleteUser(name) : deleteRole(name))));
   return (
     <Frame title={name} command={`aws iam get-${noun} --${noun}-name ${quoted(name)}`}>
@@ -58,7 +58,7 @@ export function Identity({ kind, name }: { kind: string; name: string }): VNode 
         <h1 class="cut">{name}</h1><span class="quiet">{texts.kind}</span>
         <button class="btn push" disabled={busy} onClick={remove}>{texts.delete}…</button>
       </div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <List global title={w.managed} none={w.noManaged} columns={[[common.name, "tall"]]} create={[attachPolicy(p)]} load={() => attachedRows(p)} />
       <List global title={w.inline} none={w.noInline} columns={[[common.name, "tall"]]} create={[addInlinePolicy(p)]} load={() => inlineRows(p)} />
       {isUser ? <><Password user={name} /><Devices user={name} /><AccessKeys user={name} /></> : <Trust role={name} />}

@@ -19,7 +19,7 @@ interface ItemProps {
 }
 
 function Item({ name, step, share, failure, remove }: ItemProps): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const button = failure === null
     ? <button class="btn plain small push" onClick={() => confirm({ action: w.cancel, text: w.cancelText(name), run: remove })}>{w.cancel}</button>
     : <button class="btn plain small push" disabled={busy} onClick={() => run(() => remove().then(() => cloud.refresh()))}>{w.dismiss}</button>;
@@ -28,7 +28,7 @@ function Item({ name, step, share, failure, remove }: ItemProps): VNode {
       <div class="row wrap"><b class="name" title={name}>{name}</b>{failure === null && <span class="quiet">{step}</span>}{button}</div>
       {failure === null && <Meter share={0} soon={share} />}
       <ErrorMessage of={failure} />
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </li>
   );
 }
@@ -45,7 +45,7 @@ const taskItem = (t: ImportTask): VNode => (
 /** A task changes whenever its snapshot does, and the stream of changes announces snapshots. */
 export function Imports(): VNode | null {
   const c = useCloud(), uploads = useUploads();
-  const [tasks = [], wrong] = useLoaded(() => c.inAllRegions(listImports), [c.rest, c.loaded]);
-  if (tasks.length + uploads.length === 0 && wrong === null) return null;
-  return <Part title={w.imports}><ErrorMessage of={wrong} /><ul class="imports">{uploads.map(uploadItem)}{tasks.map(taskItem)}</ul></Part>;
+  const [tasks = [], error] = useLoaded(() => c.inAllRegions(listImports), [c.rest, c.loaded]);
+  if (tasks.length + uploads.length === 0 && error === null) return null;
+  return <Part title={w.imports}><ErrorMessage of={error} /><ul class="imports">{uploads.map(uploadItem)}{tasks.map(taskItem)}</ul></Part>;
 }

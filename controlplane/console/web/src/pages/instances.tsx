@@ -125,7 +125,7 @@ export function Instances(): VNode {
 
 /** What can be done with instances. Each region is asked once. */
 export function Actions({ on, gone }: { on: readonly Instance[]; gone?: () => void }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [ending, end] = useState(false);
   const send = async (action: string, more: Params = {}): Promise<void> => {
     const by = new Map<string, string[]>();
@@ -151,14 +151,14 @@ export function Actions({ on, gone }: { on: readonly Instance[]; gone?: () => vo
       {can("running", "pending", "stopping") && <button class="btn small" disabled={busy} onClick={stop}>{words.actions.stop}…</button>}
       {can("running") && <button class="btn small" disabled={busy} onClick={reboot}>{words.actions.reboot}…</button>}
       {can("running", "pending", "stopping", "stopped", "failed") && <button class="btn small danger" disabled={busy} onClick={() => end(true)}>{words.actions.terminate}…</button>}
-      {!ending && <ErrorMessage of={wrong} />}
+      {!ending && <ErrorMessage of={error} />}
       {ending && (
         <Dialog label={words.terminate.title(on.length)} onClose={() => end(false)}>
           <div class="again">
             <h2>{words.terminate.title(on.length)}</h2>
             <p class="names">{on.slice(0, 20).map((i) => <Named i={i} />)}{on.length > 20 && ` and ${on.length - 20} more`}</p>
             <p>{words.terminate.what(volumes)}</p>
-            <ErrorMessage of={wrong} />
+            <ErrorMessage of={error} />
             <div class="row"><button class="btn main danger" disabled={busy} onClick={() => each("TerminateInstances")}>{words.terminate.go(on.length)}</button><button class="btn" onClick={() => end(false)}>{words.terminate.cancel}</button></div>
           </div>
         </Dialog>

@@ -18,7 +18,7 @@ const invitation = (password = ""): Promise<Invitation> =>
 
 function ChoosePassword({ of }: { of: Invitation }): VNode {
   const first = useRef<HTMLInputElement>(null), second = useRef<HTMLInputElement>(null);
-  const [busy, wrong, submit] = useSubmit(async () => {
+  const [busy, error, submit] = useSubmit(async () => {
     const password = first.current?.value ?? "";
     if (password !== second.current?.value) throw new Error(w.differ);
     await invitation(password);
@@ -35,20 +35,20 @@ function ChoosePassword({ of }: { of: Invitation }): VNode {
       <dl class="facts"><dt>{classWords.columns.account}</dt><dd><code>{of.account_name}</code></dd><dt>{w.user}</dt><dd><code>root</code></dd></dl>
       <Field label={w.password} help={w.passwordHelp}>{input(first)}</Field>
       <Field label={w.again}>{input(second)}</Field>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <button class="btn main" disabled={busy}>{w.go}</button>
     </form>
   );
 }
 
 export function Join(): VNode {
-  const [invited, wrong] = useLoaded(() => invitation(), []);
+  const [invited, error] = useLoaded(() => invitation(), []);
   useEffect(() => addEventListener("hashchange", () => location.reload()), []); // a new link was pasted into this tab
   return (
     <div class="door">
       <main>
         <h1 class="row"><Sheets />Mica</h1>
-        {wrong !== null && <><ErrorMessage of={wrong} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
+        {error !== null && <><ErrorMessage of={error} /><button class="btn" onClick={() => location.assign("/")}>{w.signIn}</button></>}
         {invited !== undefined && <ChoosePassword of={invited} />}
       </main>
     </div>

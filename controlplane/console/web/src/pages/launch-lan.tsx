@@ -10,7 +10,7 @@ const w = lanWords.launch;
 
 /** `reload` loads the offer again, after a subnet was created. */
 export function LANFields({ draft, offer, set, reload }: Props & { reload: () => Promise<void> }): VNode | null {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   if (offer.lans.length === 0) return null;
   const primary = subnetOf(draft, offer), lan = lanOrderOf(draft, offer, primary);
   const create = (): void => run(async () => {
@@ -28,7 +28,7 @@ export function LANFields({ draft, offer, set, reload }: Props & { reload: () =>
         <Tick label={w.only} on={draft.lanOnly} set={(lanOnly) => set({ lanOnly })} />
         <p class="why">{lan.only ? w.onlyHelp : w.second}</p>
         {lan.subnet === "" && <div><button type="button" class="btn" disabled={busy || primary === undefined} onClick={create}>{w.createSubnet}</button></div>}
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
       </>}
     </>
   );

@@ -28,7 +28,7 @@ const addsKey = (d: Draft): boolean => d.key === newKey || d.key === pastedKey;
 function Template({ order, save }: { order: Order; save: (name: string) => Promise<void> }): VNode {
   const [name, setName] = useState<string | null>(null);
   const [saved, setSaved] = useState("");
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const t = words.templates;
   if (name === null) {
     const begin = (): void => setName(order.name.replace(/[^\w()./-]+/g, "-").slice(0, 128));
@@ -51,7 +51,7 @@ function Template({ order, save }: { order: Order; save: (name: string) => Promi
         <button type="button" class="btn" disabled={busy || name === ""} onClick={submit}>{t.save}</button>
       </div>
       {order.newGroup !== null && <p class="why">{t.noGroup}</p>}
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </div>
   );
 }
@@ -93,7 +93,7 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
   const [{ offer, notes }, setStart] = useState<Omit<Start, "values">>({ offer: noOffer, notes: [] });
   const [draft, setDraft] = useState(emptyDraft);
   const [launcher] = useState(() => new Launcher());
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const set = (change: Partial<Draft>): void => setDraft((d) => ({ ...d, ...change }));
   const load = (start: Promise<Start>): void => run(() => start.then((s) => {
     setStart(s);
@@ -138,9 +138,9 @@ function LaunchForm({ query }: { query: URLSearchParams }): VNode {
         </div>
         <aside class="plan">
           <h2>{w.plan}</h2>
-          <Summary draft={draft} offer={offer} resolved={resolved} quiet={wrong !== null} />
-          <ErrorMessage of={wrong} />
-          {wrong !== null && launcher.launched.length > 0 && <a href={list}>{w.showLaunched}</a>}
+          <Summary draft={draft} offer={offer} resolved={resolved} quiet={error !== null} />
+          <ErrorMessage of={error} />
+          {error !== null && launcher.launched.length > 0 && <a href={list}>{w.showLaunched}</a>}
           <button class="btn main" disabled={!ready}>{w.go(order.count)} <kbd>Ctrl ⏎</kbd></button>
           <Template order={order} save={async (name) => saveTemplate(offer.region, name, await prepare())} />
           <Code order={order} draft={draft} />

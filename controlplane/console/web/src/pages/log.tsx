@@ -13,8 +13,8 @@ const w = words.log;
 /** To find a row's entries the server reads its whole log, so that is requested once; the log's end is polled every second. */
 export function Log({ row = "" }: { row?: string }): VNode {
   const load = async (): Promise<LogRecord[]> => (await json<LogRecord[]>(`operator/log/recent?row=${row}`)).reverse();
-  const [entries = [], wrong] = useLoaded(load, [row], { keep: true, pause: () => (row === "" ? 1000 : null) });
-  if (entries.length === 0) return <ErrorMessage of={wrong} />;
+  const [entries = [], error] = useLoaded(load, [row], { keep: true, pause: () => (row === "" ? 1000 : null) });
+  if (entries.length === 0) return <ErrorMessage of={error} />;
   return (
     <table class="table">
       <thead><tr><th class="num">{w.entry}</th><th class="num p2">{w.term}</th><th>{w.what}</th><th class="p2 wide">{w.rows}</th><th class="p3">{w.age}</th></tr></thead>

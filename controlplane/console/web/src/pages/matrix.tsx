@@ -23,7 +23,7 @@ export function Matrix(): VNode {
   const regions = c.regions;
   const region = query.get("region") ?? regions[0] ?? "", protocol = query.get("protocol") ?? "tcp", port = query.get("port") ?? "22";
   const [found, setFound] = useState<Reaches | null>(null);
-  const [, wrong, run] = useWork();
+  const [, error, run] = useWork();
   useEffect(() => run(async () => {
     if (protocol === "icmp" || /^[1-9][0-9]{0,4}$/.test(port)) setFound(await json<Reaches>(`reach/${region}?protocol=${protocol}&port=${port}`));
   }), [region, protocol, port, c.rest, c.instances.size]);
@@ -42,7 +42,7 @@ export function Matrix(): VNode {
         {protocol !== "icmp" && <input class="input port" aria-label={reach.portLabel} value={port} inputMode="numeric" pattern="[0-9]{1,5}" onInput={(e) => setQuery("port", e.currentTarget.value)} />}
         <span class="quiet">{w.help}</span>
       </div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       {found !== null && (ends.length < 2 ? <p class="quiet">{w.none}</p> : (
         <div class="matrix" tabIndex={0}>
           <table>

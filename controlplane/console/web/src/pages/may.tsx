@@ -12,7 +12,7 @@ const w = words.may;
 export function May(): VNode {
   const form = useRef<HTMLFormElement>(null);
   const [e, set] = useState<AccessExplanation | null>(null);
-  const [busy, wrong, ask] = useSubmit(async () => {
+  const [busy, error, ask] = useSubmit(async () => {
     set(null);
     const query = new URLSearchParams([...new FormData(form.current ?? undefined)].map(([k, v]) => [k, String(v).trim()]));
     set(await json<AccessExplanation>(`operator/access/explain?${query}`));
@@ -25,7 +25,7 @@ export function May(): VNode {
         <input class="input narrow" name="resource" aria-label={w.resource} placeholder={w.resource} />
         <button class="btn" disabled={busy}>{w.ask}</button>
       </form>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       {e !== null && (
         <div role="status">
           <p class="row"><Mark is={e.decision === "allowed" ? "done" : "no"} /><b>{e.decision === "allowed" ? w.yes : w.no}</b></p>

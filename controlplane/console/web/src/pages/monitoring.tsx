@@ -81,19 +81,19 @@ const figure = new Intl.NumberFormat("en-GB", { notation: "compact", maximumSign
 
 function Metrics({ widget, region, period }: { widget: Written; region: string; period: number }): VNode {
   const lines = linesOf(widget);
-  const [data, wrong] = usePoints(text(widget["region"]) ?? region, lines, period);
-  return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><ErrorMessage of={wrong} /></div>;
+  const [data, error] = usePoints(text(widget["region"]) ?? region, lines, period);
+  return <div><Graph title={text(widget["title"]) ?? ""} lines={lines.filter((l) => l.visible).map((l) => ({ label: l.label, points: data.get(l.id) ?? [] }))} shown={figure.format} /><ErrorMessage of={error} /></div>;
 }
 
 function Dashboard({ name }: { name: string }): VNode {
   const c = useCloud(), region = c.firstRegion;
   const load = async (): Promise<unknown> => JSON.parse((await cloudwatch(region, "GetDashboard", { DashboardName: name })).text("DashboardBody"));
-  const [body, wrong] = useLoaded(load, [c.rest], { keep: true }), widgets = array(object(body)["widgets"]).map(object);
+  const [body, error] = useLoaded(load, [c.rest], { keep: true }), widgets = array(object(body)["widgets"]).map(object);
   const [period, choice] = usePeriod();
   return (
     <Frame title={name} command={`aws cloudwatch get-dashboard --dashboard-name ${quoted(name)}`}>
       <div class="head"><h1>{name}</h1>{choice}</div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <div class="graphs dashboard"><div class="figures">{widgets.map((x) => {
         const widget = object(x["properties"]);
         if (x["type"] === "text") return <p class="note">{text(widget["markdown"])}</p>;

@@ -79,7 +79,7 @@ function Map_(): VNode {
   const query = useRoute().searchParams;
   const [vpcs, setVpcs] = useState<readonly Vpc[] | null>(null);
   const [way, setWay] = useState<PacketWay | null>(null);
-  const [, wrong, run] = useWork();
+  const [, error, run] = useWork();
   const regions = c.regions;
   useEffect(() => run(async () => setVpcs(await c.inAllRegions(networksOf))), [regions.join(" "), c.rest]);
   const inside = useMemo(() => {
@@ -93,7 +93,7 @@ function Map_(): VNode {
   const sum = c.failure !== null ? "" : w.sum(all.length, all.reduce((n, v) => n + v.subnets.length, 0), [...inside.values()].reduce((n, l) => n + l.length, 0));
   return (
     <Page at="map" command="aws ec2 describe-route-tables" {...(vpcs === null ? {} : { sum })}>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <div class="net">
         {vpcs !== null && (all.length === 0 ? <p class="quiet">{w.none}</p> : <table class="map"><caption class="said">{w.caption}</caption>{all.map((v) => <Part key={v.id} v={v} inside={inside} wide={Math.min(lines, Math.max(...all.map((x) => x.ways.length)))} from={from} to={to} way={way} />)}</table>)}
         <aside class="path" aria-label={w.question}><h2>{w.question}</h2><Packet changes={c.rest} onWay={setWay} /></aside>

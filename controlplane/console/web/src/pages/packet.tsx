@@ -52,7 +52,7 @@ export function Packet({ to, changes, onWay }: Props): VNode {
   const query = useRoute().searchParams;
   const from = query.get("from") ?? "", target = to?.id ?? query.get("to") ?? "", port = query.get("port") ?? "22", protocol = query.get("protocol") ?? "tcp";
   const [way, setWay] = useState<Way | null>(null);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const told = (next: Way | null): void => {
     setWay(next);
     onWay?.(next);
@@ -83,7 +83,7 @@ export function Packet({ to, changes, onWay }: Props): VNode {
         {protocol !== "icmp" && <div class="field"><label for="packet-port">{w.portLabel}</label><input class="input" id="packet-port" value={port} inputMode="numeric" pattern="[0-9]{1,5}" required onInput={(e) => setQuery("port", e.currentTarget.value)} /></div>}
         <button class="btn main" disabled={busy}>{w.send}</button>
       </div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       {way !== null && (
         <div class="stack" role="status">
           <p class={way.found ? "notice" : "notice bad"}><Mark is={way.found ? "done" : "failed"} /><span><b>{way.found ? w.arrives : w.stopped}</b>{way.stops.map((s) => <span class="stop">{s}</span>)}</span></p>

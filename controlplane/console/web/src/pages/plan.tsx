@@ -33,7 +33,7 @@ interface PlanProps {
 
 /** What would be made and where, or why nothing would. */
 export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode {
-  const [made, wrong] = useTypedAnswer<LaunchPlan>(`plan/${region}`, form("RunInstances", ec2Version, params));
+  const [made, error] = useTypedAnswer<LaunchPlan>(`plan/${region}`, form("RunInstances", ec2Version, params));
   return (
     <>
       <dl class="facts">
@@ -45,7 +45,7 @@ export function Plan({ region, params, takes, names, quiet }: PlanProps): VNode 
         {made !== undefined && <PriceFacts of={made.price} />}
       </dl>
       {made?.why !== undefined && <p class="why">{made.why}</p>}
-      {!quiet && <ErrorMessage of={wrong} />}
+      {!quiet && <ErrorMessage of={error} />}
     </>
   );
 }

@@ -66,7 +66,7 @@ function SSH({ i, closed }: { i: Instance; closed: boolean }): VNode | null {
 
 /** Opens a TCP or UDP port or range. It asks first if the rule would also apply to other instances. */
 function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [protocol, setProtocol] = useState("tcp");
   const [ports, setPorts] = useState("");
   const [source, setSource] = useState("");
@@ -95,7 +95,7 @@ function OpenPort({ i, opened }: { i: Instance; opened: () => void }): VNode {
         <input class="input cidr" aria-label={w.fromLabel} placeholder="0.0.0.0/0" value={source} onInput={(e) => setSource(e.currentTarget.value)} />
         <button class="btn" disabled={busy}>{w.open}</button>
       </form>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </>
   );
 }

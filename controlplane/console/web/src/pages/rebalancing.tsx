@@ -76,7 +76,7 @@ const Moves = ({ all }: { all: readonly RebalanceMove[] }): VNode => (
 
 export function Rebalancing(): VNode | null {
   const [state, failure] = useResource(() => json<State>("operator/rebalancing"), true);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [planning, plan] = useState(false);
   if (state === undefined || state === null) return failure === null ? null : <Part title={w.title}><ErrorMessage of={failure} /></Part>;
   const turnOff = (): Promise<void> => operate("rebalance off", "PUT", "rebalancing", { enabled: false }).then(() => cloud.refresh());
@@ -88,7 +88,7 @@ export function Rebalancing(): VNode | null {
         {state.Enabled && <button class="btn small" disabled={busy} onClick={() => run(turnOff)}>{w.turnOff}</button>}
       </span>
     }>
-      <ErrorMessage of={wrong ?? failure} />
+      <ErrorMessage of={error ?? failure} />
       <p class="quiet">{w.state(state.Enabled, state.CPUPercent, state.MemoryPercent, state.PeriodSeconds)} {state.Enabled && !state.Moves?.length && w.noMoves}</p>
       {state.Moves !== null && state.Moves.length > 0 && <Moves all={state.Moves} />}
       {planning && <DryRun close={() => plan(false)} />}

@@ -69,19 +69,19 @@ async function find(regions: readonly string[], ask: (region: string) => Promise
 }
 
 /** What both editors have: what there is, what goes on, and a look again after each change. */
-function useEditor(look: (regions: readonly string[]) => Promise<void>): { readonly busy: boolean; readonly wrong: unknown; readonly act: (f: () => Promise<unknown>, warning?: string) => void; readonly remove: (l: Line, warning?: string) => void } {
+function useEditor(look: (regions: readonly string[]) => Promise<void>): { readonly busy: boolean; readonly error: unknown; readonly act: (f: () => Promise<unknown>, warning?: string) => void; readonly remove: (l: Line, warning?: string) => void } {
   const c = useCloud();
   const regions = c.regions;
   const [changes, count] = useState(0);
   const [, unread, read] = useWork();
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   useEffect(() => read(() => look(regions)), [regions.join(" "), c.rest, changes]);
   const change = async (f: () => Promise<unknown>): Promise<void> => {
     await f();
     count((n) => n + 1);
   };
   return {
-    busy, wrong: wrong ?? unread,
+    busy, error: error ?? unread,
     act: (f, warning = "") => (warning === "" ? run(() => change(f)) : confirm({ action: words.reach.openShared, text: warning, run: () => change(f) })),
     remove: (l, warning = "") => confirm({ action: w.removeRule, text: `${w.goes(`${l.title} ${l.what}`)} ${warning}`, run: () => change(async () => l.remove?.()) }),
   };
@@ -89,7 +89,7 @@ function useEditor(look: (regions: readonly string[]) => Promise<void>): { reado
 
 export function Group({ id }: { id: string }): VNode {
   const [group, setGroup] = useState<{ readonly region: string; readonly name: string; readonly what: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
-  const { busy, wrong, act, remove } = useEditor(async (regions) => {
+  const { busy, error, act, remove } = useEditor(async (regions) => {
     const g = await find(regions, async (r) => (await ec2(r, "DescribeSecurityGroups", filtered({ "group-id": id }))).list("securityGroupInfo")[0]);
     if (g === null) return setGroup(null);
     const [all, groups] = await Promise.all([ec2(g.region, "DescribeSecurityGroupRules", filtered({ "group-id": id })), ec2(g.region, "DescribeSecurityGroups")]);
@@ -106,7 +106,7 @@ export function Group({ id }: { id: string }): VNode {
     }) });
   });
   if (group === null) return <p>{w.missing(id)}</p>;
-  if (group === undefined) return <ErrorMessage of={wrong} />;
+  if (group === undefined) return <ErrorMessage of={error} />;
   const members = membersOf(id), warning = members.length === 1 ? "" : sharedWarning(id);
   const add = (egress: boolean) => (g: Given): void => act(async () => {
     const ports = g.protocol === "-1" ? [] : g.protocol === "icmp" ? [-1, -1] : g.from === "" ? [0, 65535] : [g.from, g.to];
@@ -117,7 +117,7 @@ export function Group({ id }: { id: string }): VNode {
   return (
     <>
       <div class="head"><h2>{group.name}</h2><span class="quiet">{group.what}</span><span class="id">{id}</span></div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <div class="halves">{side(false)}{side(true)}</div>
       <Part title={w.members}><p class="names">{members.slice(0, 100).map((i) => <Named i={i} />)}{members.length > 100 && <a href={`/instances?find=${id}`}>{plural(members.length, "instance")}</a>}</p></Part>
     </>
@@ -126,7 +126,7 @@ export function Group({ id }: { id: string }): VNode {
 
 export function Acl({ id }: { id: string }): VNode {
   const [acl, setAcl] = useState<{ readonly region: string; readonly name: string; readonly lines: readonly Line[] } | null | undefined>(undefined);
-  const { busy, wrong, act, remove } = useEditor(async (regions) => {
+  const { busy, error, act, remove } = useEditor(async (regions) => {
     const a = await find(regions, async (r) => (await ec2(r, "DescribeNetworkAcls", filtered({ "network-acl-id": id }))).list("networkAclSet")[0]);
     if (a === null) return setAcl(null);
     const entries = a.node.list("entrySet").map((e) => ({
@@ -141,7 +141,7 @@ export function Acl({ id }: { id: string }): VNode {
     }) });
   });
   if (acl === null) return <p>{w.missing(id)}</p>;
-  if (acl === undefined) return <ErrorMessage of={wrong} />;
+  if (acl === undefined) return <ErrorMessage of={error} />;
   const add = (egress: boolean) => (g: Given): void => act(() => ec2(acl.region, "CreateNetworkAclEntry", {
     NetworkAclId: id, RuleNumber: g.number, Egress: egress, RuleAction: g.allow ? "allow" : "deny", Protocol: { tcp: "6", udp: "17", icmp: "1", icmpv6: "58" }[protocolOf(g)] ?? g.protocol,
     ...(g.peer.includes(":") ? { Ipv6CidrBlock: g.peer } : { CidrBlock: g.peer }),
@@ -151,7 +151,7 @@ export function Acl({ id }: { id: string }): VNode {
   return (
     <>
       <div class="head"><h2>{acl.name}</h2><span class="id">{id}</span></div>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <div class="halves">{side(false)}{side(true)}</div>
     </>
   );

@@ -105,13 +105,13 @@ export function Screen({ id, otherwise }: { id: string; otherwise: VNode }): VNo
 function Paste({ screen, done }: { screen: { readonly current: RFB | null }; done: () => void }): VNode {
   const [text, setText] = useState("");
   const [left, setLeft] = useState(0);
-  const [wrong, setWrong] = useState("");
+  const [error, setError] = useState("");
   const stop = useRef(false);
   useEffect(() => () => { stop.current = true; }, []);
   const type = async (e: SubmitEvent): Promise<void> => {
     e.preventDefault();
     const { strokes, missing } = strokesOf(text);
-    setWrong(missing.length > 0 ? w.missing(missing.slice(0, 10).join(" ")) : "");
+    setError(missing.length > 0 ? w.missing(missing.slice(0, 10).join(" ")) : "");
     if (missing.length > 0) return;
     for (const [n, stroke] of strokes.entries()) {
       if (stop.current || screen.current === null) return;
@@ -126,7 +126,7 @@ function Paste({ screen, done }: { screen: { readonly current: RFB | null }; don
     <form class="paste" onSubmit={(e) => void type(e)}>
       <textarea class="input editor" rows={3} aria-label={w.text} placeholder={w.text} spellcheck={false} value={text} onInput={(e) => setText(e.currentTarget.value)} autofocus />
       <div class="row wrap"><button class="btn main" disabled={text === "" || left > 0}>{left > 0 ? w.left(left) : w.type}</button><button type="button" class="btn" onClick={done}>{w.cancel}</button><span class="why">{w.layout}</span></div>
-      {wrong !== "" && <ErrorMessage of={wrong} />}
+      {error !== "" && <ErrorMessage of={error} />}
     </form>
   );
 }

@@ -16,7 +16,7 @@ interface Props {
 
 function KeyForm({ label, then }: Props): VNode {
   const key = useRef<HTMLInputElement>(null), secret = useRef<HTMLInputElement>(null);
-  const [busy, wrong, send] = useSubmit(async () => {
+  const [busy, error, send] = useSubmit(async () => {
     const given = { AccessKey: key.current?.value.trim() ?? "", Secret: secret.current?.value.trim() ?? "" };
     if (given.AccessKey === "" || given.Secret === "") throw new Error(words.signIn.empty);
     then(await json<Session>("session", "POST", given).catch((e: unknown) => {
@@ -27,7 +27,7 @@ function KeyForm({ label, then }: Props): VNode {
     <form class="stack" onSubmit={send}>
       <Field label={words.signIn.key}>{(id) => <input class="input" id={id} ref={key} autocomplete="username" spellcheck={false} autofocus />}</Field>
       <Field label={words.signIn.secret}>{(id) => <input class="input" id={id} ref={secret} type="password" autocomplete="current-password" />}</Field>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <button class="btn main" disabled={busy}>{label}</button>
     </form>
   );
@@ -50,7 +50,7 @@ function PasswordForm({ label, then }: Props): VNode {
       return complete.endsWith("password") ? <input type="password" {...all} /> : <input {...all} />;
     }}</Field>
   );
-  const [busy, wrong, send] = useSubmit(async () => {
+  const [busy, error, send] = useSubmit(async () => {
     try {
       then(await json<Session>("session", "POST", { ...given, Account: given.Account.trim(), User: given.User.trim(), Code: given.Code.replace(/\s/g, "") }));
     } catch (e) {
@@ -66,7 +66,7 @@ function PasswordForm({ label, then }: Props): VNode {
       {field("Password", w.password, "current-password")}
       {more.includes("Code") && field("Code", w.code, "one-time-code")}
       {more.includes("NewPassword") && field("NewPassword", w.fresh, "new-password")}
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <button class="btn main" disabled={busy}>{label}</button>
     </form>
   );
@@ -75,12 +75,12 @@ function PasswordForm({ label, then }: Props): VNode {
 /** By an issuer that the account trusts: it has the password, and Mica sees none. */
 function IssuerForm(): VNode {
   const account = useRef<HTMLInputElement>(null), role = useRef<HTMLInputElement>(null);
-  const [busy, wrong, send] = useSubmit(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? ""));
+  const [busy, error, send] = useSubmit(() => leaveFor(account.current?.value.trim() ?? "", role.current?.value.trim() ?? ""));
   return (
     <form class="stack" onSubmit={send}>
       <Field label={w.account}>{(id) => <input class="input" id={id} ref={account} required autocomplete="organization" spellcheck={false} />}</Field>
       <Field label={w.role}>{(id) => <input class="input" id={id} ref={role} required spellcheck={false} />}</Field>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
       <button class="btn main" disabled={busy}>{w.leave}</button>
     </form>
   );
@@ -98,12 +98,12 @@ export function Ways(p: Props): VNode {
   );
 }
 
-export function SignIn({ then, wrong }: { then: (s: Session) => void; wrong: unknown }): VNode {
+export function SignIn({ then, error }: { then: (s: Session) => void; error: unknown }): VNode {
   return (
     <div class="door">
       <main>
         <h1 class="row"><Sheets />Mica</h1>
-        <ErrorMessage of={wrong} />
+        <ErrorMessage of={error} />
         <Ways label={words.signIn.go} then={then} />
         <p class="quiet">{words.signIn.where}</p>
         <Command text="mica console-login" />

@@ -23,7 +23,7 @@ export function CopyActions({ i }: { i: Instance }): VNode | null {
 }
 
 function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const created = new Date(s.created);
   const remove = (): void => confirm({ action: w.deleteSnapshot, text: w.goes(s.name, i.name || i.id), run: () => deleteSnapshot(i.region, s) });
   return (
@@ -42,7 +42,7 @@ function SnapshotItem({ i, s }: { i: Instance; s: InstanceSnapshot }): VNode {
         )}
         <button class="btn plain small" onClick={remove}>{w.delete}</button>
       </span>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </li>
   );
 }

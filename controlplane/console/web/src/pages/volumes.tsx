@@ -58,7 +58,7 @@ function SnapshotStatus({ of }: { of: readonly Snapshot[] }): VNode {
 }
 
 function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: readonly Snapshot[] | null }): VNode {
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const sources = (snapshots ?? []).filter((s) => s.state === "completed").map((s) => ({ value: s.id, label: w.sourceChoice(s.name || s.id, since(s.at)) }));
   const snapshot = (): void => run(async () => {
     await ec2(i.region, "CreateSnapshot", { VolumeId: v.id, Description: `${i.name || i.id} ${v.device}` });
@@ -78,7 +78,7 @@ function VolumeItem({ i, v, snapshots }: { i: Instance; v: Volume; snapshots: re
         {canDetach(v) && <button class="btn plain small" onClick={() => openForm(detachVolumeForm(v))}>{w.detach}…</button>}
         {sources.length > 0 && <button class="btn plain small" onClick={() => openForm(restoreVolumeForm(i.region, sources, i))}>{w.restore}…</button>}
       </span>
-      <ErrorMessage of={wrong} />
+      <ErrorMessage of={error} />
     </li>
   );
 }

@@ -5,6 +5,6 @@ import { ErrorMessage, useWork } from "./parts.tsx";
 
 /** Shows the reason beside the button if the form cannot be loaded. */
 export function FormButton({ label, form }: { label: string; form: () => Form | Promise<Form> }): VNode {
-  const [, wrong, run] = useWork();
-  return <><ErrorMessage of={wrong} /><button class="btn small" onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
+  const [, error, run] = useWork();
+  return <><ErrorMessage of={error} /><button class="btn small" onClick={() => run(async () => openForm(await form()))}>{label}…</button></>;
 }

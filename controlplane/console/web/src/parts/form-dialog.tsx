@@ -53,7 +53,7 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
   const [entered, setEntered] = useState<Entered>({});
   const [step, setStep] = useState<{ text: string; share: number | undefined } | null>(null);
   const [result, setResult] = useState<ComponentChildren>(null);
-  const [busy, wrong, run] = useWork();
+  const [busy, error, run] = useWork();
   const [fields, values] = shownFields(form, entered);
   useLayoutEffect(() => { // Back closes the dialog, unless it is working or shows a result that is available only once
     if (!busy && result === null) addEventListener("popstate", close);
@@ -82,7 +82,7 @@ function FormDialog({ form, close }: { form: Form; close: () => void }): VNode {
         {fields.map((f) => <FormInput key={f.name} field={f} values={values} set={(v) => setEntered((was) => ({ ...was, [f.name]: v }))} />)}
         <div class="outcome">
           {busy && step !== null && <div class="field" role="status">{step.text}{step.share !== undefined && <Meter share={0} soon={step.share} />}</div>}
-          <ErrorMessage of={wrong} />
+          <ErrorMessage of={error} />
           <div class="row wrap">
             <button class={form.danger === true ? "btn main danger" : "btn main"} disabled={busy}>{form.action}</button>
             <button type="button" class="btn" disabled={busy} autofocus={startsAtCancel(form, fields)} onClick={close}>{words.form.cancel}</button>

@@ -36,8 +36,8 @@ async function load(region: string, queries: readonly Query[], period: number): 
 /** The points of each query by its id, asked for every ten seconds while the page is seen. */
 export function usePoints(region: string, queries: readonly Query[], period: number): [Map<string, Point[]>, unknown] {
   const keys = [region, JSON.stringify(queries), period];
-  const [data = new Map<string, Point[]>(), wrong] = useLoaded(() => load(region, queries, period), keys, { keep: true, pause: () => 10_000 });
-  return [data, wrong];
+  const [data = new Map<string, Point[]>(), error] = useLoaded(() => load(region, queries, period), keys, { keep: true, pause: () => 10_000 });
+  return [data, error];
 }
 
 /** The seconds of one period, and the menu that chooses them. */
@@ -86,7 +86,7 @@ function rate(perSecond: number): string {
 interface Machine { readonly region: string; readonly metric: (name: string) => string[]; readonly disk: string; readonly seconds: number }
 
 /** The graphs of a machine's CPU, memory, disk and network. `empty` is true if the answer has no points. */
-export function useUsage(m: Machine, period: number): [figures: VNode, wrong: unknown, empty: boolean] {
+export function useUsage(m: Machine, period: number): [figures: VNode, error: unknown, empty: boolean] {
   const share = { shown: percent, top: 100 }, bytes = { shown: (n: number) => rate(n / m.seconds), top: 1 };
   const graphs = [
     { ...share, title: w.cpu, lines: [["CPUUtilization", ""]] },
@@ -95,8 +95,8 @@ export function useUsage(m: Machine, period: number): [figures: VNode, wrong: un
     { ...bytes, title: w.network, lines: [["NetworkIn", w.received], ["NetworkOut", w.sent]] },
   ] as const;
   const queries = graphs.flatMap((g) => g.lines.map(([name]) => ({ id: `m${name}`, metric: m.metric(name), stat: "Average" })));
-  const [data, wrong] = usePoints(m.region, queries, period);
+  const [data, error] = usePoints(m.region, queries, period);
 
   const figures = graphs.map((g) => <Graph {...g} lines={g.lines.map(([name, label]) => ({ label, points: data.get(`m${name}`) ?? [] }))} />);
-  return [<div class="figures">{figures}</div>, wrong, data.size > 0 && [...data.values()].every((points) => points.length === 0)];
+  return [<div class="figures">{figures}</div>, error, data.size > 0 && [...data.values()].every((points) => points.length === 0)];
 }

@@ -46,7 +46,7 @@ export function Copy({ text, children = words.copy }: { text: () => string; chil
 
 export const Command = ({ text }: { text: string }): VNode => <div class="cmd"><code>{text}</code><Copy text={() => text} /></div>;
 
-/** What went wrong, where it did, with EC2's code to be copied. */
+/** Shows an error with its code, or nothing if there is no error. */
 export function ErrorMessage({ of }: { of: unknown }): VNode | null {
   if (of === null || of === undefined) return null;
   const text = messageOf(of);
@@ -78,20 +78,20 @@ export function Dialog({ label, onClose, children }: { label: string; onClose?: 
   return <dialog ref={ref} class="dialog" aria-label={label} onCancel={cancel}>{children}</dialog>;
 }
 
-/** What takes time, and may fail: run it once, and show both. */
-export function useWork(): [busy: boolean, wrong: unknown, run: (f: () => Promise<void>) => void] {
+/** Runs asynchronous work, and keeps whether it is running and its error. */
+export function useWork(): [busy: boolean, error: unknown, run: (f: () => Promise<void>) => void] {
   const [busy, setBusy] = useState(false);
-  const [wrong, setWrong] = useState<unknown>(null);
+  const [error, setError] = useState<unknown>(null);
   const run = (f: () => Promise<void>): void => {
     setBusy(true);
-    setWrong(null);
-    f().catch(setWrong).finally(() => setBusy(false));
+    setError(null);
+    f().catch(setError).finally(() => setBusy(false));
   };
-  return [busy, wrong, run];
+  return [busy, error, run];
 }
 
 /** Is like `useWork` for what a form does when it is submitted. */
-export function useSubmit(work: () => Promise<void>): [busy: boolean, wrong: unknown, submit: (e: SubmitEvent) => void] {
-  const [busy, wrong, run] = useWork();
-  return [busy, wrong, (e) => (e.preventDefault(), run(work))];
+export function useSubmit(work: () => Promise<void>): [busy: boolean, error: unknown, submit: (e: SubmitEvent) => void] {
+  const [busy, error, run] = useWork();
+  return [busy, error, (e) => (e.preventDefault(), run(work))];
 }
