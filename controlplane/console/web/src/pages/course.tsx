@@ -8,8 +8,7 @@ import { useResource } from "../parts/answer.ts";
 import { Mark } from "../parts/mark.tsx";
 import { Copy, Field, Part, ErrorMessage, useWork } from "../parts/parts.tsx";
 import { setQuery, useRoute } from "../parts/route.ts";
-import { words } from "../words.ts";
-import { courseWords as w } from "../words/course.ts";
+import { courseWords as w, learnWords } from "../words/course.ts";
 
 const ways = ["console", "cli"] as const;
 type Way = (typeof ways)[number];
@@ -124,7 +123,7 @@ export function ExercisePage({ id }: { id: string }): VNode {
   const [loaded, error] = useResource(() => Promise.all([getExercise(region, id), listExercises(region)]));
   const [passed, setPassed] = useState<readonly string[]>([]);
   const command = `mica course show ${encodeURIComponent(id)}`;
-  if (!loaded) return <Frame title={words.learn.title} command="mica course list"><ErrorMessage of={error} /></Frame>;
+  if (!loaded) return <Frame title={learnWords.title} command="mica course list"><ErrorMessage of={error} /></Frame>;
   const [exercise, all] = loaded, index = all.findIndex((e) => e.ExerciseId === id), next = all[index + 1];
   const isDone = (s: Step): boolean => s.CompletedAt !== undefined || passed.includes(s.StepId);
   const choice = (name: string, value: string, label: string, on: boolean): VNode =>
@@ -132,7 +131,7 @@ export function ExercisePage({ id }: { id: string }): VNode {
   return (
     <Frame title={exercise.Title} command={command}>
       <div class="lesson">
-        <p class="faint"><a href="/learn">{words.learn.title}</a> / {index + 1} of {all.length}</p>
+        <p class="faint"><a href="/learn">{learnWords.title}</a> / {index + 1} of {all.length}</p>
         <h1>{exercise.Title}</h1>
         <Blocks of={exercise.Introduction} sections={["goal"]} />
         <Count done={exercise.Steps.filter(isDone).length} all={exercise.Steps.length} />
@@ -147,7 +146,7 @@ export function ExercisePage({ id }: { id: string }): VNode {
         <div class="lesson">
           <h2>{w.cleanup}</h2>
           <Blocks of={exercise.Cleanup} sections={["goal", way]} />
-          {next !== undefined && <p><a href={`/learn/${next.ExerciseId}${search}`}>{words.learn.next(next.Title)}</a></p>}
+          {next !== undefined && <p><a href={`/learn/${next.ExerciseId}${search}`}>{learnWords.next(next.Title)}</a></p>}
         </div>
       </div>
     </Frame>

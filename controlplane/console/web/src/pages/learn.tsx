@@ -8,12 +8,12 @@ import { Frame } from "../frame.tsx";
 import { Condition, Mark, Named } from "../parts/mark.tsx";
 import { Copy, Part } from "../parts/parts.tsx";
 import { states, timeOf, words } from "../words.ts";
-import { courseWords } from "../words/course.ts";
+import { courseWords, learnWords } from "../words/course.ts";
 import { CourseProgress } from "./course-progress.tsx";
 import { ExercisePage, Exercises } from "./course.tsx";
 import { Servers } from "./servers.tsx";
 
-const w = words.learn;
+const w = learnWords;
 
 /** A sentence of the manual: its code and stress are kept, its links are words. */
 function Sentence({ text }: { text: string }): VNode {
