@@ -108,6 +108,7 @@ var slowTests = map[string]time.Duration{
 	"TestConsoleJobs":                        2 * time.Minute,
 	"TestConsoleShots":                       4 * time.Minute,
 	"TestFastLaunch":                         11 * time.Minute,
+	"TestDaemonsAreAdoptedAfterAnUpgrade":    6 * time.Minute, // it may have to build the release
 	"TestFaultsInBackupAndRestore":           6 * time.Minute,
 	"TestInstallFromISOByBIOS":               5 * time.Minute,
 	"TestInstallFromISOByUEFI":               5 * time.Minute,
