@@ -90,6 +90,12 @@ func (l layer) lookup(name string) (setting, bool) {
 
 // assignField copies a flag's value to a field. It drops spaces around the items of a list, as in "a, b".
 func assignField(field reflect.Value, value pflag.Value) {
+	if value.Type() == "duration" { // unitflag wraps the value
+		d, _ := time.ParseDuration(value.String())
+		field.SetInt(int64(d))
+		return
+	}
+
 	list, ok := value.(pflag.SliceValue)
 	if !ok {
 		field.Set(reflect.ValueOf(value).Elem().Convert(field.Type())) // pflag's scalars are pointers to the basic types

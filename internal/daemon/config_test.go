@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/pflag"
 
+	"github.com/micacloud/mica/internal/base/units/unitflag"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
@@ -35,6 +36,7 @@ func commandFlags(command string) *pflag.FlagSet {
 	if command == "doctor" {
 		f.Bool("json", false, "")
 	}
+	unitflag.Extend(f) // as the command tree does
 	return f
 }
 
@@ -74,7 +76,7 @@ var samples = map[string]map[string]any{
 	"bool":        {"true": true, "false": false, "2": nil},
 	"int":         {"12": 12, "0x10": 16, "2.5": nil, "true": nil},
 	"float64":     {"1.5": 1.5, "2": 2.0, "1,5": nil, "true": nil},
-	"duration":    {"1h30m": 90 * time.Minute, "0": time.Duration(0), "90": nil, "1.5": nil, "90d": nil},
+	"duration":    {"1h30m": 90 * time.Minute, "0": time.Duration(0), "90": nil, "1.5": nil, "90d": 2160 * time.Hour},
 	"stringSlice": {"a, b": []string{"a", "b"}, "010": []string{"010"}, `a,"b,c"`: []string{"a", "b,c"}, `a"b`: nil, "": []string(nil)},
 }
 
