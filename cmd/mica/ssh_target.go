@@ -19,6 +19,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/ptr"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/netplane/plan"
 )
 
@@ -135,7 +136,7 @@ func (c *awsClient) sshTarget(cmd *cobra.Command, i *gen.Instance, tunnel bool) 
 	t.hostKeys = func(ctx context.Context) []string {
 		out, _ := client.Do(ctx, c.Client, &gen.GetConsoleOutputRequest{InstanceId: i.InstanceId, Latest: new(true)})
 		text, _ := base64.StdEncoding.DecodeString(ptr.Val(out.Output))
-		return adminapi.HostKeysOn(text)
+		return operator.HostKeysOn(text)
 	}
 	if t.address != "" && !tunnel {
 		return t, nil

@@ -25,6 +25,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/advice"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/proto/agentpb"
 )
 
@@ -46,15 +47,17 @@ type Hosts interface {
 	Command(ctx context.Context, host string, c *agentpb.Command) (*agentpb.Reply, error)
 }
 
-// Access is how clients reach the API: what `mica aws-config` writes into a profile.
-type Access struct {
-	Region    string `json:"region"`
-	Endpoint  string `json:"endpoint"`
-	CABundle  string `json:"ca_bundle,omitempty"`
-	AccessKey string `json:"access_key"`
-	SecretKey string `json:"secret_key"`
-	Account   string `json:"account"`
-}
+// These types are declared in package operator, because users' commands read them on any system.
+type (
+	Access         = operator.Access
+	InstanceView   = operator.InstanceView
+	OutsideAddress = operator.OutsideAddress
+	Explanation    = operator.Explanation
+	GroupView      = operator.GroupView
+	RebalanceMove  = operator.RebalanceMove
+	StrayView      = operator.StrayView
+	HostKeys       = operator.HostKeys
+)
 
 // API answers the admin socket. All fields are set before Register.
 type API struct {
@@ -199,7 +202,7 @@ func refuse(w http.ResponseWriter, err error) {
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
 		status = e.Status
 	}
-	http.Error(w, err.Error(), status)
+	operator.Refuse(w, status, err)
 }
 
 func (a *API) read(r *http.Request) (store.View, error) { return a.DB.Read(r.Context()) }
@@ -285,18 +288,6 @@ func (a *API) receiveImage(r *http.Request) (any, error) {
 	return a.Receive(r.Context(), Image{SHA256: q.Get("sha256"), Format: q.Get("format"), SizeBytes: max(r.ContentLength, 0)}, r.Body)
 }
 
-// InstanceView is an instance as the tools need it.
-type InstanceView struct {
-	ID, Name, State  string
-	Account, Region  string
-	VPC, Host        string
-	PrivateIP        string
-	PublicIP         string
-	KeyName, ImageID string
-	Namespace        string
-	OutsideIPv6      []OutsideAddress `json:",omitempty"`
-}
-
 func (a *API) view(r store.Reader, i *model.Instance) InstanceView {
 	out := InstanceView{ID: i.ID, Name: i.Tags["Name"], State: lifecycle.State(r, i).Name, Account: i.Account, Region: i.Region, VPC: i.VPCID, KeyName: i.KeyName, ImageID: i.ImageID}
 	out.OutsideIPv6 = outsideAddresses(r, i)
@@ -353,30 +344,6 @@ func find(r store.Reader, name string) (*model.Instance, error) {
 	}
 	slices.Sort(ids)
 	return nil, apierr.New("InvalidParameterValue", "%d instances are named %q; specify one by ID: %s", len(found), name, strings.Join(ids, ", "))
-}
-
-// Explanation is all that is known of an instance, from the API's record to the host's
-// objects.
-type Explanation struct {
-	Instance   InstanceView
-	Record     *model.Instance
-	LoginUser  string `json:",omitempty"` // of the instance's image, if it is known
-	Reason     model.Reason
-	Boots      []*model.Boot   // oldest first, each with its timeline
-	Rebalanced []RebalanceMove `json:",omitempty"` // newest first
-	Interfaces []*model.Interface
-	Groups     []GroupView
-	Volume     *model.Volume
-	Host       *model.Host
-	OnHost     json.RawMessage `json:",omitempty"` // what the host's agent says
-	OnHostErr  string          `json:",omitempty"`
-	Stray      *StrayView      `json:",omitempty"` // it is no instance; the rest is what its host knows
-}
-
-// GroupView is a security group with its rules.
-type GroupView struct {
-	model.SecurityGroup
-	Rules []*model.SecurityRule
 }
 
 func (a *API) explain(r *http.Request) (any, error) {

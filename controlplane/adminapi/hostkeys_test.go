@@ -3,6 +3,8 @@ package adminapi
 import (
 	"strings"
 	"testing"
+
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 func TestKeysOnTheConsole(t *testing.T) {
@@ -27,7 +29,7 @@ ssh-ed25519 AAAAC3NzaC1l`+key+` root@ip-172-31-0-5
 		"still being said":   {block("one") + block("two")[:330], want("one")},
 		"half scrolled away": {block("one")[300:], ""},
 	} {
-		if got := strings.Join(HostKeysOn([]byte(c[0])), "|"); got != c[1] {
+		if got := strings.Join(operator.HostKeysOn([]byte(c[0])), "|"); got != c[1] {
 			t.Errorf("%s: %q, want %q", name, got, c[1])
 		}
 	}

@@ -15,8 +15,6 @@ import (
 	"github.com/micacloud/mica/internal/aws/ids"
 )
 
-// OutsideAddress is the address under which an IPv6 address of an instance appears in the prefix of its host's LAN.
-type OutsideAddress struct{ Inside, Outside netip.Addr }
 
 // outsideIPv6 answers GET /v1/instances/{id}/outside-ipv6.
 func (a *API) outsideIPv6(r *http.Request) (any, error) {

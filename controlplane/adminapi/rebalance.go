@@ -25,12 +25,6 @@ type Rebalancing struct {
 	Plan                      *rebalance.Plan `json:",omitempty"` // of a dry run
 }
 
-// RebalanceMove is a move with the present names of its instance and hosts.
-type RebalanceMove struct {
-	model.RebalanceMove
-	InstanceName, FromName, ToName string
-	State                          string // moving, moved or failed
-}
 
 // RebalanceChange changes the settings. A nil field stays as it is.
 type RebalanceChange struct {

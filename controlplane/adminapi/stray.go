@@ -11,16 +11,6 @@ import (
 	"github.com/micacloud/mica/internal/aws/apierr"
 )
 
-// StrayView is a guest that runs on a host and that the state does not know.
-type StrayView struct {
-	Instance, Name string
-	Host, Phase    string
-	Epoch          int64
-	Account, Type  string
-	PrivateIP      string
-	PublicIP       string
-	Since          time.Time
-}
 
 // Adopted is the answer to the adoption of a stray guest.
 type Adopted struct {

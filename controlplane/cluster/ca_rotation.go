@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
 
@@ -311,7 +312,7 @@ func (c *Cluster) giveNext(w http.ResponseWriter, r *http.Request) {
 		out.Key, err = ca.ExportKey()
 	}
 	if err != nil {
-		http.Error(w, err.Error(), http.StatusNotFound)
+		operator.Refuse(w, http.StatusNotFound, err)
 		return
 	}
 	writeJSON(w, out)
@@ -324,7 +325,7 @@ func (c *Cluster) adopted(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	v, err := c.node.Load().Read(ctx) // a stale read might not show that the rotation has begun
 	if err != nil {
-		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		operator.Refuse(w, http.StatusServiceUnavailable, err)
 		return
 	}
 	a := underWay(v)

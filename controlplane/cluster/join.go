@@ -16,6 +16,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pki"
 )
@@ -23,17 +24,17 @@ import (
 func refuse(w http.ResponseWriter, err error) {
 	status := http.StatusInternalServerError
 	if e, ok := errors.AsType[*apierr.Error](err); ok {
-		http.Error(w, e.Message, e.Status)
+		operator.Refuse(w, e.Status, &operator.Error{Code: e.Code, Message: e.Message})
 		return
 	}
 	if no, ok := errors.AsType[*join.Refusal](err); ok { // relayed from the leader
-		http.Error(w, no.Message, no.Status)
+		operator.Refuse(w, no.Status, errors.New(no.Message))
 		return
 	}
 	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, store.ErrNotLeader) || errors.Is(err, store.ErrUnknownOutcome) {
 		status = http.StatusServiceUnavailable
 	}
-	http.Error(w, err.Error(), status)
+	operator.Refuse(w, status, err)
 }
 
 func denied(format string, args ...any) error {

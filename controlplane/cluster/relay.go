@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 const (
@@ -61,12 +62,12 @@ func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string
 			return
 		}
 		w.Header().Set(outcome, outcomeNotLeader)
-		http.Error(w, errNoLeader.Error(), http.StatusServiceUnavailable)
+		operator.Refuse(w, http.StatusServiceUnavailable, errNoLeader)
 		return
 	}
 	body, err := io.ReadAll(io.LimitReader(r.Body, keptBody))
 	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest, err)
 		return
 	}
 	whole, rest := len(body) < keptBody, r.Body
@@ -92,7 +93,7 @@ func (c *Cluster) toLeader(w http.ResponseWriter, r *http.Request, prefix string
 			return
 		}
 		if try == relayTries || !whole || !again {
-			http.Error(w, lost.Error(), http.StatusBadGateway)
+			operator.Refuse(w, http.StatusBadGateway, lost)
 			return
 		}
 		select {
@@ -126,7 +127,8 @@ func (c *Cluster) awaitLeader(w http.ResponseWriter, r *http.Request, overview b
 	case overview:
 		writeJSON(w, c.survey(r.Context()))
 	default:
-		http.Error(w, errNoLeader.Error()+"; `mica cluster status` shows which servers are unreachable", http.StatusServiceUnavailable)
+		operator.Refuse(w, http.StatusServiceUnavailable,
+			fmt.Errorf("%w; `mica cluster status` shows which servers are unreachable", errNoLeader))
 	}
 	return false
 }

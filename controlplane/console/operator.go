@@ -7,17 +7,20 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
-// operate passes on what only the operator may see and do.
+// operate passes on what only the operator may see and do. The page gets the code of an error in operator.CodeHeader.
 func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 	path := r.PathValue("path")
 	if !c.isOperator(of(r)) {
-		http.Error(w, "this request requires the root user of the operator account", http.StatusForbidden)
+		operator.Refuse(w, http.StatusForbidden,
+			errors.New("this request requires the root user of the operator account"))
 		return
 	}
 	if !operatorMay(r.Method, path) {
-		http.Error(w, "page not found", http.StatusNotFound)
+		operator.Refuse(w, http.StatusNotFound, errors.New("page not found"))
 		return
 	}
 	if path == "tokens" { // for one host and one hour, whatever the page asks: a server's would bring the cluster's keys
@@ -35,7 +38,8 @@ func (c *Console) operate(w http.ResponseWriter, r *http.Request) {
 }
 
 // explainMissingRoute replaces the router's answer to an unknown route. The console requests only routes that this version
-// has, so an unknown route means that the leader runs an older version.
+// has, so an unknown route means that the leader runs an older version. Such a leader sends no error codes, so only the
+// text tells its router's answer from a missing resource.
 func explainMissingRoute(resp *http.Response) error {
 	const routerText = "404 page not found\n"
 	if resp.StatusCode != http.StatusNotFound && resp.StatusCode != http.StatusMethodNotAllowed {
@@ -47,6 +51,7 @@ func explainMissingRoute(resp *http.Response) error {
 	}
 	if resp.StatusCode == http.StatusMethodNotAllowed || string(body) == routerText {
 		body = []byte("The cluster's leader runs an older version of Mica that does not support this. Upgrade the remaining servers.\n")
+		resp.Header.Set(operator.CodeHeader, "UnknownRoute")
 		resp.Header.Del("Content-Length")
 		resp.ContentLength = -1
 	}

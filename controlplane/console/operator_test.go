@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // The routes that show a stored secret, or give access to an existing account, stay closed to the console.
@@ -57,7 +58,7 @@ func TestOperatorChangesAreAudited(t *testing.T) {
 			return
 		}
 		if strings.Contains(r.URL.Path, "missing") {
-			http.Error(w, "no such host", http.StatusNotFound)
+			operator.Refuse(w, http.StatusNotFound, &operator.Error{Code: "NoHost", Message: "no such host"})
 			return
 		}
 		_, _ = io.WriteString(w, `{"password":"secret"}`)
@@ -83,7 +84,11 @@ func TestOperatorChangesAreAudited(t *testing.T) {
 		ctx := context.WithValue(t.Context(), sessionKey{}, &session{Account: "1", User: "root"})
 		r := httptest.NewRequestWithContext(ctx, request[0], "/console/operator/"+request[1], strings.NewReader(request[2]))
 		r.SetPathValue("path", strings.TrimPrefix(r.URL.Path, "/console/operator/"))
-		c.operate(httptest.NewRecorder(), r)
+		page := httptest.NewRecorder()
+		c.operate(page, r)
+		if code := page.Header().Get("X-Mica-Error-Code"); strings.Contains(request[1], "missing") && code != "NoHost" {
+			t.Errorf("the page got the error code %q", code)
+		}
 	}
 	for _, command := range [][2]string{{"hosts/h/drain?stop=true"}, {"backups/restore", `{"dry_run":true}`}, {"console-password", `{"Password":"p"}`}} {
 		r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/"+command[0], strings.NewReader(command[1]))

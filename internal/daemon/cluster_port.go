@@ -16,6 +16,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/join"
 )
 
@@ -57,7 +58,7 @@ func (s *serverProcess) describeJoining(w http.ResponseWriter, r *http.Request) 
 	} else if self := store.Servers.Get(s.node.Stale(), s.id); self != nil {
 		out.Address = self.Address
 	} else {
-		http.Error(w, "this server is still starting; try again", http.StatusServiceUnavailable)
+		operator.Refuse(w, http.StatusServiceUnavailable, errors.New("this server is still starting; try again"))
 		return
 	}
 	if token := store.JoinTokens.Get(s.node.Stale(), r.URL.Query().Get("token")); token != nil {
@@ -76,12 +77,12 @@ func writeJSON(w http.ResponseWriter, v any) {
 func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) {
 	var in OpenPort
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 4<<10)).Decode(&in); err != nil {
-		http.Error(w, "invalid request: "+err.Error(), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("invalid request: %w", err))
 		return
 	}
 	address, err := parseClusterAddress(in.Address)
 	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest, err)
 		return
 	}
 	s.stored.Lock()
@@ -90,14 +91,15 @@ func (s *serverProcess) openClusterPort(w http.ResponseWriter, r *http.Request) 
 	case address.String():
 	case "":
 		if err := s.cfg.storeClusterPort(address); err != nil {
-			http.Error(w, "cannot open the cluster port: "+err.Error(), http.StatusBadRequest)
+			operator.Refuse(w, http.StatusBadRequest, fmt.Errorf("cannot open the cluster port: %w", err))
 			return
 		}
 		s.stored.clusterListen = address.String()
 		s.log.Info("restarting to open the cluster port; guests keep running", "cluster", address)
 		defer s.fail(ErrRestart) // the listeners finish the responses that are under way
 	default:
-		http.Error(w, "the cluster port is already open on "+open+"; to move it, change the setting cluster-listen", http.StatusConflict)
+		operator.Refuse(w, http.StatusConflict,
+			errors.New("the cluster port is already open on "+open+"; to move it, change the setting cluster-listen"))
 		return
 	}
 	writeJSON(w, OpenPort{address.String()})

@@ -15,6 +15,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // serveImage gives a member the file of an image or of an upload, if it is here.
@@ -60,7 +61,7 @@ func (s *serverProcess) importHere(next http.Handler) http.Handler {
 			err = forOlderLeader(&in)
 		}
 		if err != nil {
-			http.Error(w, err.Error(), http.StatusBadRequest)
+			operator.Refuse(w, http.StatusBadRequest, err)
 			return
 		}
 		if !s.node.Stale().Knows(schema.ImageOptions) {
@@ -71,7 +72,7 @@ func (s *serverProcess) importHere(next http.Handler) http.Handler {
 		}
 		b, err := json.Marshal(in)
 		if err != nil {
-			http.Error(w, err.Error(), http.StatusInternalServerError)
+			operator.Refuse(w, http.StatusInternalServerError, err)
 			return
 		}
 		out := r.Clone(r.Context())

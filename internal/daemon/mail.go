@@ -8,6 +8,7 @@ import (
 	"net/mail"
 
 	"github.com/micacloud/mica/controlplane/monitor/eventbus"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // PathTestMail is not forwarded to the leader, because each server has its own --smtp.
@@ -40,17 +41,18 @@ func (c *Config) newMailer() (*eventbus.Mailer, error) {
 func (s *serverProcess) sendTestMail(w http.ResponseWriter, r *http.Request) {
 	var in TestMailRequest
 	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest, err)
 		return
 	}
 	to, err := mail.ParseAddress(in.To)
 	if err != nil {
-		http.Error(w, fmt.Sprintf("%q is not an email address such as amy@example.org", in.To), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest,
+			fmt.Errorf("%q is not an email address such as amy@example.org", in.To))
 		return
 	}
 	text := fmt.Sprintf("`mica mail test` sent this mail from the server %s. Alarms and topics use the same mail server.\n", s.id)
 	if err := s.cfg.mailer.Send(r.Context(), to.Address, "Test mail from Mica", text); err != nil {
-		http.Error(w, err.Error(), http.StatusBadGateway)
+		operator.Refuse(w, http.StatusBadGateway, err)
 		return
 	}
 	_ = json.NewEncoder(w).Encode(TestMailResult{s.cfg.mailer.Server()})

@@ -22,6 +22,7 @@ import (
 	"github.com/micacloud/mica/controlplane/state/consensus"
 	"github.com/micacloud/mica/controlplane/state/store"
 	"github.com/micacloud/mica/internal/aws/ids"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/crypto/seal"
 )
@@ -160,6 +161,13 @@ func (s *serverProcess) finishUpgrades(ctx context.Context) {
 	s.leaderParts.Upgrader, s.leaderParts.Sealer, s.leaderParts.Cluster = u, s.sealer, s.cluster
 }
 
+// errNotInCluster answers the operator's requests about a cluster. The web console recognizes its code.
+var errNotInCluster = &operator.Error{
+	Code: operator.NotInCluster,
+	Message: "this server is not part of a cluster; start it with --cluster-listen, or add a host with " +
+		"`mica token create --role agent`",
+}
+
 // joinCluster starts what serves other servers and hosts.
 func (s *serverProcess) joinCluster(ctx context.Context) {
 	s.finishUpgrades(ctx)
@@ -168,9 +176,7 @@ func (s *serverProcess) joinCluster(ctx context.Context) {
 	if s.cluster == nil {
 		for _, path := range []string{"/v1/cluster", "/v1/members", "/v1/members/{id}", "/v1/members/{id}/forget-key", "/v1/tokens", "/v1/tokens/{id}", "/v1/backup", "/v1/authority", "/v1/authority/drop"} {
 			s.admin.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
-				// The web console recognizes this message by the name of the flag.
-				http.Error(w, "this server is not part of a cluster; start it with --cluster-listen, or add a host with "+
-					"`mica token create --role agent`", http.StatusBadRequest)
+				operator.Refuse(w, http.StatusBadRequest, errNotInCluster)
 			})
 		}
 		return

@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services"
 	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // PathLogin is where the operator's socket gives out links to the web console.
@@ -62,7 +63,7 @@ type checked struct {
 func (s *serverProcess) checkPassword(w http.ResponseWriter, r *http.Request) {
 	var in console.Login
 	if err := json.NewDecoder(r.Body).Decode(&in); err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
+		operator.Refuse(w, http.StatusBadRequest, err)
 		return
 	}
 	who, err := iam.EnterConsole(r.Context(), s.node, iam.SignIn(in))
