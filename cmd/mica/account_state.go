@@ -3,16 +3,14 @@ package main
 import (
 	"fmt"
 	"io"
-	"net/http"
-	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 func accountStateCommands() []*cobra.Command {
@@ -32,92 +30,94 @@ func accountStateCommands() []*cobra.Command {
 	}
 	return []*cobra.Command{
 		suspend, stop,
-		changeAccountCommand(&cobra.Command{Use: "resume ACCOUNT", Short: "End an account's suspension, without starting its instances"}),
-		removeAccountCommand(&cobra.Command{
+		changeAccountCommand(&cobra.Command{
+			Use: "resume ACCOUNT", Short: "End an account's suspension, without starting its instances",
+		}),
+		removalCommand(&cobra.Command{
 			Use: "reset ACCOUNT", Short: "Delete all resources of an account, and keep the account",
+			Args: cobra.ExactArgs(1),
 			Long: "Delete all resources of an account, and give it new default VPCs. The credentials of its root user and its first\n" +
 				"administrator keep working. Its usage records and the limits that you have set stay.",
 			Example: "  mica account reset research --dry-run",
-		}),
-		removeAccountCommand(&cobra.Command{
+		}, removeAccount),
+		removalCommand(&cobra.Command{
 			Use: "delete ACCOUNT", Short: "Permanently delete an account and all its resources",
+			Args: cobra.ExactArgs(1),
 			Long: "List what an account owns, ask for confirmation, and delete the account with all of it. This overrides termination\n" +
 				"protection, locks and the Recycle Bin. The deletion continues if you interrupt the command.",
 			Example: "  mica account delete research --dry-run",
-		}),
+		}, removeAccount),
 	}
-}
-
-func accountRoute(account, verb string) string {
-	return "/v1/accounts/" + url.PathEscape(account) + "/" + verb
 }
 
 // changeAccountCommand completes a command that posts to the route with its name.
 func changeAccountCommand(c *cobra.Command) *cobra.Command {
 	c.Args = cobra.ExactArgs(1)
-	return withJSON(onAdmin(c, func(cmd *cobra.Command, admin *adminClient, args []string) error {
-		var in adminapi.AccountChange
-		var out adminapi.AccountChanged
-		in.Reason, _ = cmd.Flags().GetString("reason") // empty for a command without the flag
-		if err := admin.do(cmd.Context(), http.MethodPost, accountRoute(args[0], cmd.Name()), in, &out); err != nil {
-			return err
-		}
-		if wantsJSON(cmd) {
-			return printJSON(cmd, out)
-		}
-		fmt.Fprintf(cmd.OutOrStdout(), "account %s (%s) is %s\n", out.Name, out.ID, out.State)
-		if cmd.Name() != "resume" {
-			fmt.Fprintf(cmd.OutOrStdout(), "instances stopping: %d\n", out.Stopped)
-		}
-		return nil
-	}))
+	c.RunE = func(cmd *cobra.Command, args []string) error {
+		in := adminapi.AccountChange{Reason: cli.String(cmd, "reason")}
+		out, err := cli.Post[adminapi.AccountChanged](cmd, cli.Path("/v1/accounts", args[0], cmd.Name()), in)
+		return cli.Result(cmd, out, err, func() {
+			cli.Printf(cmd, "account %s (%s) is %s\n", out.Name, out.ID, out.State)
+			if cmd.Name() != "resume" {
+				cli.Printf(cmd, "instances stopping: %d\n", out.Stopped)
+			}
+		})
+	}
+	return cli.WithJSON(c)
 }
 
-// removeAccountCommand completes the command delete or reset.
-func removeAccountCommand(c *cobra.Command) *cobra.Command {
-	c.Args = cobra.ExactArgs(1)
-	c.Flags().BoolP("yes", "y", false, "do not ask for confirmation")
+// removalCommand completes a command that deletes or resets an account or a class.
+func removalCommand(c *cobra.Command, run func(*cobra.Command, []string) error) *cobra.Command {
+	c.RunE = run
 	c.Flags().Bool("dry-run", false, "only list what would be deleted")
 	c.Flags().Bool("no-wait", false, "return as soon as the work has begun")
-	return withJSON(onAdmin(c, removeAccount))
+	return cli.WithJSON(cli.WithYes(c, "y"))
+}
+
+// textOutput returns where a removal describes its work. With --json, standard output has only the JSON.
+func textOutput(cmd *cobra.Command) io.Writer {
+	return cli.Either(cli.WantsJSON(cmd), cmd.ErrOrStderr(), cmd.OutOrStdout())
 }
 
 // accountDeleted is the state that the command prints for an account that no longer exists.
 const accountDeleted model.AccountState = "deleted"
 
-func removeAccount(cmd *cobra.Command, admin *adminClient, args []string) (err error) {
-	flag := func(name string) bool { return cmd.Flag(name).Value.String() == "true" }
-	var account adminapi.AccountContents
-	if err := admin.do(cmd.Context(), http.MethodGet, accountRoute(args[0], "contents?for="+cmd.Name()), nil, &account); err != nil {
+func removeAccount(cmd *cobra.Command, args []string) error {
+	path := cli.Path("/v1/accounts", args[0], "contents") + "?for=" + cmd.Name()
+	account, err := cli.Get[adminapi.AccountContents](cmd, path)
+	if err != nil {
 		return err
 	}
 	if account.Operator {
 		return adminapi.ErrOperatorAccount
 	}
-	text := cmd.OutOrStdout()
-	if wantsJSON(cmd) {
-		text = cmd.ErrOrStderr()
+
+	printAccountContents(textOutput(cmd), account)
+	if !cli.Bool(cmd, "dry-run") {
+		err = runRemoval(cmd, &account)
 	}
-	printAccountContents(text, account)
-	if !flag("dry-run") {
+	return cli.Result(cmd, account, err, nil)
+}
+
+// runRemoval asks for confirmation, deletes or resets an account, and updates its status.
+func runRemoval(cmd *cobra.Command, account *adminapi.AccountContents) error {
+	if account.State != model.AccountDeleting {
 		question := fmt.Sprintf("Permanently %s the account %s? This cannot be undone.", cmd.Name(), account.Name)
-		if err := askToProceed(cmd, flag("yes") || account.State == model.AccountDeleting, question); err != nil {
+		if err := cli.AskToProceed(cmd, question); err != nil {
 			return err
 		}
-		var begun adminapi.AccountChanged
-		if err := admin.do(cmd.Context(), http.MethodPost, accountRoute(account.ID, cmd.Name()), struct{}{}, &begun); err != nil {
-			return err
-		}
-		if account.State = begun.State; !flag("no-wait") {
-			if account.AccountStatus, err = awaitAccount(cmd, admin, account.ID); err != nil {
-				return fmt.Errorf("stopped waiting, but the servers continue; `mica account list` shows the progress: %w", err)
-			}
-		}
-		fmt.Fprintf(text, "account %s (%s) %s\n", account.Name, account.ID, removalOutcome(account.State))
 	}
-	if wantsJSON(cmd) {
-		return printJSON(cmd, account)
+	begun, err := cli.Post[adminapi.AccountChanged](cmd, cli.Path("/v1/accounts", account.ID, cmd.Name()), struct{}{})
+	if err != nil {
+		return err
 	}
+
+	if account.State = begun.State; !cli.Bool(cmd, "no-wait") {
+		if account.AccountStatus, err = awaitAccount(cmd, account.ID); err != nil {
+			return fmt.Errorf("stopped waiting, but the servers continue; `mica account list` shows the progress: %w", err)
+		}
+	}
+	fmt.Fprintf(textOutput(cmd), "account %s (%s) %s\n", account.Name, account.ID, removalOutcome(account.State))
 	return nil
 }
 
@@ -147,40 +147,15 @@ func printAccountContents(w io.Writer, account adminapi.AccountContents) {
 }
 
 // awaitAccount prints what a deletion or a reset is waiting for, until it is complete.
-func awaitAccount(cmd *cobra.Command, admin *adminClient, id string) (last adminapi.AccountStatus, err error) {
-	for {
-		select {
-		case <-cmd.Context().Done():
-			return last, cmd.Context().Err()
-		case <-time.After(500 * time.Millisecond):
+func awaitAccount(cmd *cobra.Command, id string) (last adminapi.AccountStatus, err error) {
+	show := cli.Changes(cmd.ErrOrStderr())
+	err = cli.Watch(cmd, "/v1/accounts", func(all []adminapi.AccountView) (bool, error) {
+		last = adminapi.AccountStatus{State: accountDeleted}
+		if at := slices.IndexFunc(all, func(a adminapi.AccountView) bool { return a.ID == id }); at >= 0 {
+			last = all[at].AccountStatus
 		}
-		var all []adminapi.AccountView
-		if err := admin.do(cmd.Context(), http.MethodGet, "/v1/accounts", nil, &all); err != nil {
-			return last, err
-		}
-		at := slices.IndexFunc(all, func(a adminapi.AccountView) bool { return a.ID == id })
-		if at < 0 {
-			return adminapi.AccountStatus{State: accountDeleted}, nil
-		}
-		for _, line := range all[at].Waiting {
-			if !slices.Contains(last.Waiting, line) {
-				fmt.Fprintln(cmd.ErrOrStderr(), line)
-			}
-		}
-		if last = all[at].AccountStatus; last.State != model.AccountDeleting && last.State != model.AccountResetting {
-			return last, nil
-		}
-	}
-}
-
-// printAccountStates adds a note to the list of accounts for each account that is not active.
-func printAccountStates(w io.Writer, all []adminapi.AccountView) {
-	for _, a := range all {
-		switch a.State {
-		case model.AccountSuspended:
-			fmt.Fprintln(w, strings.TrimSpace(a.Name+" is suspended. "+a.Reason))
-		case model.AccountDeleting, model.AccountResetting:
-			fmt.Fprintln(w, strings.TrimSpace(a.Name+" "+removalOutcome(a.State)+". "+strings.Join(a.Waiting, " ")))
-		}
-	}
+		show(last.Waiting...)
+		return last.State != model.AccountDeleting && last.State != model.AccountResetting, nil
+	})
+	return last, err
 }

@@ -1,24 +1,33 @@
 package main
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"net/http"
+	"os"
+	"path"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/aws/customtype"
+	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/guest/catalog"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
 
 // archValue is a flag that takes an architecture by any of its names, and holds EC2's name.
-type archValue struct{ name *string }
+type archValue struct{ Name *string }
 
 // String implements pflag.Value.
-func (v archValue) String() string { return *v.name }
+func (v archValue) String() string { return *v.Name }
 
 // Type implements pflag.Value.
 func (archValue) Type() string { return "string" }
@@ -26,39 +35,22 @@ func (archValue) Type() string { return "string" }
 // Set implements pflag.Value.
 func (v archValue) Set(name string) error {
 	if name == "i386" { // EC2 has such images, although no type here runs them
-		*v.name = name
+		*v.Name = name
 		return nil
 	}
 	arch, err := cpuarch.Parse(name)
-	*v.name = string(arch)
+	*v.Name = string(arch)
 	return err
 }
 
 func archFlag(c *cobra.Command, name *string) {
-	c.Flags().Var(archValue{name}, "arch", "CPU `architecture` of the image: x86_64 or arm64 (default: that of the hosts)")
+	c.Flags().Var(archValue{name}, "arch",
+		"CPU `architecture` of the image: x86_64 or arm64 (default: that of the hosts)")
 }
 
-// completeArch gives an image without an architecture that of its region's hosts. If they have both, or cannot be listed, the
-// image gets this machine's.
-func (c *adminClient) completeArch(ctx context.Context, in *adminapi.Image) {
-	if in.Arch != "" {
-		return
-	}
-	in.Arch = string(cpuarch.Native())
-	type host struct{ Region, Arch string }
-	var hosts []host
-	if c.do(ctx, http.MethodGet, "/v1/hosts", nil, &hosts) != nil {
-		return
-	}
-	hosts = slices.DeleteFunc(hosts, func(h host) bool { return h.Arch == "" || in.Region != "" && h.Region != in.Region })
-	if len(hosts) > 0 && !slices.ContainsFunc(hosts, func(h host) bool { return h.Arch == in.Arch }) {
-		in.Arch = hosts[0].Arch
-	}
-}
-
-// onlyArch returns the architecture of all instance types that the region offers. It is empty if the region offers both, or if
-// the caller may not ask.
-func (c *awsClient) onlyArch(ctx context.Context) string {
+// onlyArch returns the architecture of all instance types that the region offers. It is empty if the region offers
+// both, or if the caller may not ask.
+func onlyArch(ctx context.Context, c *cli.API) string {
 	archOf := map[string]cpuarch.Arch{"t3.micro": cpuarch.X86, "t4g.micro": cpuarch.ARM64}
 	filters := []*gen.Filter{client.Filter("instance-type", "t3.micro", "t4g.micro")}
 	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceTypeOfferingsRequest{Filters: filters})
@@ -69,7 +61,7 @@ func (c *awsClient) onlyArch(ctx context.Context) string {
 }
 
 // archOfType returns an instance type's architecture. It is empty for an invalid type, which the launch then reports.
-func (c *awsClient) archOfType(ctx context.Context, name string) string {
+func archOfType(ctx context.Context, c *cli.API, name string) string {
 	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceTypesRequest{InstanceTypes: []string{name}})
 	if len(out.InstanceTypes) == 0 {
 		return ""
@@ -78,18 +70,94 @@ func (c *awsClient) archOfType(ctx context.Context, name string) string {
 	return supported[len(supported)-1] // i386 comes before x86_64
 }
 
-// chooseImage resolves the launch's image for the architecture of --arch, else of --type, else of the hosts.
-func (l *launch) chooseImage(ctx context.Context, name string) (*gen.Image, error) {
-	arch := l.arch
-	if arch == "" && l.instanceType != "" {
-		arch = l.api.archOfType(ctx, l.instanceType)
-	} else if arch == "" {
-		arch = l.api.onlyArch(ctx)
+// isoSnapshot returns the snapshot of an ISO's CD, or "" if the image is not an ISO.
+func isoSnapshot(i *gen.Image) string {
+	disks := i.BlockDeviceMappings
+	if len(disks) < 2 || snapshotOf(disks[0]) != "" || *disks[1].DeviceName != model.CDDevices[0] {
+		return ""
 	}
-	image, err := resolveImage(l.cmd, l.api, name, arch)
-	if err == nil && l.arch != "" && *image.Architecture != l.arch {
-		return nil, fmt.Errorf("the image %s (%s) is for %s, not for %s; choose another image, or omit --arch",
-			printable(*image.Name), *image.ImageId, *image.Architecture, l.arch)
+	return snapshotOf(disks[1])
+}
+
+func snapshotOf(m *gen.BlockDeviceMapping) string { return ptr.Val(ptr.Val(m.Ebs).SnapshotId) }
+
+// imageEndings are what the names of files end in that people have disks in.
+var imageEndings = strings.Fields(".gz .xz .zst .bz2 .zip .tar .tgz .txz .qcow2 .img .raw .vmdk .vhd .vhdx .vdi " +
+	".ova .iso")
+
+// nameOfFile is what an image is called by its file: debian-12 for debian-12.qcow2.xz.
+func nameOfFile(file string) string {
+	name := path.Base(file)
+	known := func(ending string) bool { return slices.Contains(imageEndings, strings.ToLower(ending)) }
+	if !known(path.Ext(name)) {
+		return strings.TrimSuffix(name, path.Ext(name))
 	}
-	return image, err
+	for known(path.Ext(name)) && path.Ext(name) != name {
+		name = strings.TrimSuffix(name, path.Ext(name))
+	}
+	return name
+}
+
+// loadCatalog reads the catalog with a file, or else with the file that the server's settings name.
+func loadCatalog(cmd *cobra.Command, file string) (catalog.Catalog, error) {
+	// The catalog is also useful to users who cannot read the settings.
+	if server, err := cli.FindServer(cmd); err == nil {
+		file = cmp.Or(file, server.Catalog)
+	}
+	return catalog.Open(file)
+}
+
+// catalogVariable returns the catalog file that the environment names.
+func catalogVariable() string { return os.Getenv("MICA_CATALOG") }
+
+func catalogNames(cmd *cobra.Command) []string {
+	list, _ := loadCatalog(cmd, cmp.Or(cli.String(cmd, "catalog"), catalogVariable()))
+	return cli.Map(list, func(i catalog.Image) string { return i.Name })
+}
+
+var imageNames = completeImages(func(i *gen.Image) string { return ptr.Val(i.Name) })
+
+var imageIDs = completeImages(func(i *gen.Image) string { return *i.ImageId })
+
+func completeImages(name func(*gen.Image) string) cli.Names {
+	return cli.NamesFrom(func(cmd *cobra.Command, api *cli.API) []string {
+		all, _ := api.Images(cmd.Context(), &gen.DescribeImagesRequest{})
+		return cli.Map(all, name)
+	})
+}
+
+// plainType matches EC2's general families. It leaves out types with extras, such as bare metal, and the operator's
+// own.
+var plainType = regexp.MustCompile(`^[tmcr]\d[agi]?\.(nano|micro|small|medium|\d*x?large)$`)
+
+// typeOfSize returns an offered EC2 type with exactly this size that can boot an image, or else the name of a custom
+// type.
+func typeOfSize(ctx context.Context, c *cli.API, cpus, memoryMiB int, arch, bootMode string) (string, error) {
+	if bootMode != "uefi" {
+		bootMode = "*"
+	}
+	out, err := client.Do(ctx, c.Client, &gen.DescribeInstanceTypesRequest{Filters: []*gen.Filter{
+		client.Filter("vcpu-info.default-vcpus", strconv.Itoa(cpus)),
+		client.Filter("memory-info.size-in-mib", strconv.Itoa(memoryMiB)),
+		client.Filter("processor-info.supported-architecture", arch),
+		client.Filter("instance-storage-supported", "false"),
+		client.Filter("supported-boot-mode", bootMode),
+	}})
+	if err != nil && !apierr.Is(err, "UnauthorizedOperation") { // a custom type needs no list
+		return "", err
+	}
+
+	var names []string
+	for _, t := range out.InstanceTypes {
+		if plainType.MatchString(*t.InstanceType) {
+			names = append(names, *t.InstanceType)
+		}
+	}
+	if len(names) == 0 {
+		return customtype.Size{VCPUs: cpus, MemoryMiB: memoryMiB, Arch: arch}.Name(), nil
+	}
+	// Prefer the burstable families, then the newest generation, then the name without a processor suffix.
+	return slices.MinFunc(names, func(a, b string) int {
+		return cmp.Or(cmp.Compare(b[:2], a[:2]), cmp.Compare(a, b))
+	}), nil
 }

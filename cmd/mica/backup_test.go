@@ -3,6 +3,9 @@ package main
 import (
 	"testing"
 	"time"
+
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 func TestBackupTimesAreReadAsPeopleTypeThem(t *testing.T) {
@@ -14,7 +17,8 @@ func TestBackupTimesAreReadAsPeopleTypeThem(t *testing.T) {
 		"2026-03-01T12:00:07Z":      "2026-03-01T12:00:07Z", // as `mica backup list` prints it
 		"2026-03-01T12:00:07+01:00": "2026-03-01T11:00:07Z",
 	} {
-		if got, err := parseBackupTime(typed); err != nil || utc(got) != want || got.Nanosecond() != int(time.Second-1) {
+		if got, err := parseBackupTime(typed); err != nil || cli.UTC(got) != want ||
+			got.Nanosecond() != int(time.Second-1) {
 			t.Errorf("%q is %v, %v; want the end of %s", typed, got, err, want)
 		}
 	}
@@ -23,4 +27,10 @@ func TestBackupTimesAreReadAsPeopleTypeThem(t *testing.T) {
 			t.Errorf("%q was accepted", typed)
 		}
 	}
+}
+
+func FuzzBackupTime(f *testing.F) {
+	boundedtest.Fuzz(f, func(_ *testing.T, text string) {
+		_, _ = parseBackupTime(text)
+	}, "2026-03-01 18:00")
 }

@@ -4,58 +4,68 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/compute/runlimit"
 	"github.com/micacloud/mica/controlplane/tenancy/billing/report"
+	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 func classCommand() *cobra.Command {
-	c := &cobra.Command{Use: "class", Short: "Manage the accounts of a class from a roster"}
-	c.AddCommand(withJSON(classCreateCommand()), withJSON(classSetCommand()), withJSON(classImportCommand()),
-		withJSON(classLinksCommand()), withJSON(classListCommand()), withJSON(classShowCommand()), withJSON(classUsageCommand()),
-		classStopCommand(), classResetCommand(), classDeleteCommand())
+	c := cli.Group(&cobra.Command{Use: "class", Short: "Manage the accounts of a class from a roster"},
+		classCreateCommand(), classSetCommand(), classImportCommand(), classLinksCommand(), classListCommand(),
+		classShowCommand(), classUsageCommand(), classStopCommand(), classResetCommand(), classDeleteCommand())
 	for _, sub := range c.Commands() {
 		if strings.Contains(sub.Use, "CLASS") {
 			sub.ValidArgsFunction = completeClass
+		}
+		if sub.Flags().Lookup("json") == nil {
+			cli.WithJSON(sub)
 		}
 	}
 	return c
 }
 
-func classPath(class, route string) string {
-	return adminapi.PathClasses + "/" + url.PathEscape(class) + "/" + route
+func classPath(class, route string) string { return cli.Path(adminapi.PathClasses, class, route) }
+
+// onClass returns the RunE of a command whose first argument is a class. run gets the other arguments.
+func onClass(run func(*cobra.Command, adminapi.ClassDetails, []string) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		class, err := cli.Get[adminapi.ClassDetails](cmd, classPath(args[0], "students"))
+		if err != nil {
+			return err
+		}
+		return run(cmd, class, args[1:])
+	}
 }
 
-func (c *adminClient) class(cmd *cobra.Command, name string) (out adminapi.ClassDetails, err error) {
-	err = c.do(cmd.Context(), http.MethodGet, classPath(name, "students"), nil, &out)
-	return out, err
-}
+var classNames = cli.NamesAt(adminapi.PathClasses, func(c adminapi.ClassView) string { return c.Name })
 
 // completeClass completes a class, and then its students or a file.
 func completeClass(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-	if len(args) == 1 && strings.Contains(cmd.Use, "FILE") {
+	switch {
+	case len(args) == 0:
+		return classNames.Complete(cmd, nil, "")
+	case len(args) == 1 && strings.Contains(cmd.Use, "FILE"):
 		return nil, cobra.ShellCompDirectiveDefault
+	case !strings.Contains(cmd.Use, "STUDENT"):
+		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return completeFrom(cmd, func(cmd *cobra.Command) (names []string) {
-		if len(args) == 0 {
-			return adminNames(cmd, adminapi.PathClasses, func(c adminapi.ClassView) string { return c.Name })
-		}
-		if c, err := newAdminClient(cmd); err == nil && strings.Contains(cmd.Use, "STUDENT") {
-			class, _ := c.class(cmd, args[0])
-			for _, s := range class.Students {
-				names = append(names, s.AccountName)
-			}
-		}
-		return names
-	})
+	return cli.Names(func(cmd *cobra.Command) []string {
+		class, _ := cli.Get[adminapi.ClassDetails](cmd, classPath(args[0], "students"))
+		return cli.Map(class.Students, func(s adminapi.StudentView) string { return s.AccountName })
+	}).Complete(cmd, nil, "")
 }
 
 const studentHelp = "Specify a student by account, name, email address, username or student ID."
@@ -67,7 +77,8 @@ func findStudent(class adminapi.ClassDetails, text string) (found adminapi.Stude
 			continue
 		}
 		if found.Account != "" {
-			return found, fmt.Errorf("%q matches both %s and %s; specify the account", text, found.AccountName, s.AccountName)
+			return found, fmt.Errorf("%q matches both %s and %s; specify the account",
+				text, found.AccountName, s.AccountName)
 		}
 		found = s
 	}
@@ -78,53 +89,42 @@ func findStudent(class adminapi.ClassDetails, text string) (found adminapi.Stude
 }
 
 func classListCommand() *cobra.Command {
-	return onAdmin(&cobra.Command{
+	return &cobra.Command{
 		Use: "list", Short: "List classes", Args: cobra.NoArgs,
-	}, func(cmd *cobra.Command, c *adminClient, _ []string) error {
-		var all []adminapi.ClassView
-		if err := c.do(cmd.Context(), http.MethodGet, adminapi.PathClasses, nil, &all); err != nil {
-			return err
-		}
-		if wantsJSON(cmd) {
-			return printList(cmd, all)
-		}
-		t := newTable(cmd)
-		t.AppendHeader(table.Row{"class", "state", "students", "ends", "budget"})
-		for _, class := range all {
-			t.AppendRow(table.Row{class.Name, class.State, class.Size, classEnd(class), classBudget(class)})
-		}
-		t.Render()
-		return nil
-	})
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			header := cli.Row{"class", "state", "students", "ends", "budget"}
+			return cli.List(cmd, adminapi.PathClasses, header, func(class adminapi.ClassView) cli.Row {
+				return cli.Row{class.Name, class.State, class.Size, classEnd(class), classBudget(class)}
+			})
+		},
+	}
 }
 
 func classShowCommand() *cobra.Command {
-	return onAdmin(&cobra.Command{
-		Use: "show CLASS", Short: "Show a class's settings, and each student's resources, spending and progress", Args: cobra.ExactArgs(1),
-	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
-		class, err := c.class(cmd, args[0])
-		if err != nil {
-			return err
+	return &cobra.Command{
+		Use: "show CLASS", Short: "Show a class's settings, and each student's resources, spending and progress",
+		Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Show(cmd, classPath(args[0], "students"), printStudents)
+		},
+	}
+}
+
+func printStudents(cmd *cobra.Command, class adminapi.ClassDetails) {
+	printClass(cmd, class.ClassView)
+	cli.Println(cmd)
+	header := cli.Row{"account", "student", "state", "running", "volumes", "spent", "budget", "exercises"}
+	cli.Table(cmd, class.Students, header, func(s adminapi.StudentView) cli.Row {
+		budget := "-"
+		if s.Budget != nil {
+			budget = s.Budget.State
 		}
-		if wantsJSON(cmd) {
-			return printJSON(cmd, class)
+		return cli.Row{
+			s.AccountName, cli.Printable(cmp.Or(s.Name, s.Email, "-")), s.State,
+			fmt.Sprintf("%d of %d", s.Running, s.Instances),
+			fmt.Sprintf("%d GiB", s.VolumeGiB), report.Readable(s.Spent), budget,
+			fmt.Sprintf("%d of %d", s.Finished, s.Exercises),
 		}
-		printClass(cmd, class.ClassView)
-		fmt.Fprintln(cmd.OutOrStdout())
-		t := newTable(cmd)
-		t.AppendHeader(table.Row{"account", "student", "state", "running", "volumes", "spent", "budget", "exercises"})
-		for _, s := range class.Students {
-			budget := "-"
-			if s.Budget != nil {
-				budget = s.Budget.State
-			}
-			t.AppendRow(table.Row{
-				s.AccountName, printable(cmp.Or(s.Name, s.Email, "-")), s.State, fmt.Sprintf("%d of %d", s.Running, s.Instances),
-				fmt.Sprintf("%d GiB", s.VolumeGiB), report.Readable(s.Spent), budget, fmt.Sprintf("%d of %d", s.Finished, s.Exercises),
-			})
-		}
-		t.Render()
-		return nil
 	})
 }
 
@@ -134,18 +134,16 @@ func printClass(cmd *cobra.Command, c adminapi.ClassView) {
 		quotas = append(quotas, fmt.Sprintf("%s=%d", name, c.Quotas[name]))
 	}
 	for _, line := range [][2]string{
-		{"class", c.Name}, {"state", c.State}, {"ends", classEnd(c)}, {"quotas", cmp.Or(strings.Join(quotas, " "), "default")},
+		{"class", c.Name}, {"state", c.State}, {"ends", classEnd(c)},
+		{"quotas", cmp.Or(strings.Join(quotas, " "), "default")},
 		{"budget", classBudget(c)}, {"max run time", c.MaxRunTime}, {"idle stop", c.IdleStop},
 	} {
-		fmt.Fprintf(cmd.OutOrStdout(), "%-14s%s\n", line[0], cmp.Or(line[1], "none"))
+		cli.Printf(cmd, "%-14s%s\n", line[0], cmp.Or(line[1], "none"))
 	}
 }
 
 func classEnd(c adminapi.ClassView) string {
-	if c.Ends.IsZero() {
-		return "never"
-	}
-	return c.Ends.Local().Format("2006-01-02 15:04 MST")
+	return cli.Either(c.Ends.IsZero(), "never", c.Ends.Local().Format("2006-01-02 15:04 MST"))
 }
 
 func classBudget(c adminapi.ClassView) string {
@@ -156,24 +154,119 @@ func classBudget(c adminapi.ClassView) string {
 }
 
 func classUsageCommand() *cobra.Command {
-	return onAdmin(&cobra.Command{
+	return &cobra.Command{
 		Use: "usage CLASS", Short: "Export a class's usage as CSV", Args: cobra.ExactArgs(1),
 		Long: "Print each student's usage and cost since the class was created, by usage type. For other periods and groups,\n" +
 			"use `mica usage --class`.",
 		Example: "  mica class usage cloud-101 > usage.csv",
-	}, func(cmd *cobra.Command, c *adminClient, args []string) error {
-		class, err := c.class(cmd, args[0])
+		RunE: onClass(func(cmd *cobra.Command, class adminapi.ClassDetails, _ []string) error {
+			query := url.Values{"class": {class.Name}, "from": {class.Created.Format("2006-01")},
+				"by": {"account", "usage-type"}}
+			out, err := cli.Get[adminapi.UsageReport](cmd, "/v1/usage?"+query.Encode())
+			if err == nil && !cli.WantsJSON(cmd) {
+				return out.WriteCSV(cmd.OutOrStdout())
+			}
+			return cli.Result(cmd, out, err, nil)
+		}),
+	}
+}
+
+func classCreateCommand() *cobra.Command {
+	return withClassSettings(&cobra.Command{
+		Use: "create NAME", Short: "Create a class", Args: cobra.ExactArgs(1),
+		Long:    "Create a class with the settings that each student's account gets. Then add students with `mica class import`.",
+		Example: "  mica class create cloud-101 --ends 2035-07-31 --quota memory-gib=4,volume-gib=40 --budget 20 --idle-stop 1h",
+	}, http.MethodPost)
+}
+
+func classSetCommand() *cobra.Command {
+	return withClassSettings(&cobra.Command{
+		Use: "set CLASS", Short: "Change a class's end date, quotas, budget or run limits", Args: cobra.ExactArgs(1),
+		Long:    "Change the specified settings for every student. A later end date resumes the accounts of a class that has ended.",
+		Example: "  mica class set cloud-101 --budget 30 --quota memory-gib=default",
+	}, http.MethodPut)
+}
+
+func withClassSettings(c *cobra.Command, method string) *cobra.Command {
+	c.Flags().String("ends", "", "suspend the accounts after this `day` (YYYY-MM-DD) or local time; also now or never")
+	c.Flags().StringSlice("quota", nil, "each student's quota, as `NAME=NUMBER` or NAME=default; can be repeated")
+	c.Flags().String("budget", "", "stop a student's instances when they have spent this `amount`, or none")
+	c.Flags().String("budget-period", "", "`period` of the budget: term or month (default for a new class: term)")
+	c.Flags().String("max-run-time", "", "stop an instance this `duration` after each start, or none")
+	c.Flags().String("idle-stop", "", "stop an instance that was idle for this `duration`, or none")
+	c.RunE = func(cmd *cobra.Command, args []string) error {
+		in, err := classSettingsOf(cmd)
 		if err != nil {
 			return err
 		}
-		query := url.Values{"class": {class.Name}, "from": {class.Created.Format("2006-01")}, "by": {"account", "usage-type"}}
-		var out adminapi.UsageReport
-		if err := c.do(cmd.Context(), http.MethodGet, "/v1/usage?"+query.Encode(), nil, &out); err != nil {
-			return err
+		path := classPath(args[0], "settings")
+		if method == http.MethodPost {
+			path, in.Name = adminapi.PathClasses, args[0]
 		}
-		if wantsJSON(cmd) {
-			return printJSON(cmd, out)
+		out, err := cli.Send[adminapi.ClassView](cmd, method, path, in)
+		return cli.Result(cmd, out, err, func() { printClass(cmd, out) })
+	}
+	return c
+}
+
+func classSettingsOf(cmd *cobra.Command) (adminapi.ClassSettings, error) {
+	given := func(flag string) *string { return cli.Given(cmd, flag, cli.String(cmd, flag)) }
+	in := adminapi.ClassSettings{
+		Ends: given("ends"), MaxRunTime: given("max-run-time"), IdleStop: given("idle-stop"),
+		BudgetPeriod: cli.String(cmd, "budget-period"), Quotas: map[string]*int{},
+	}
+	// The server checks other texts.
+	if end, err := runlimit.ParseTime(cli.String(cmd, "ends"), time.Local); err == nil && !end.IsZero() {
+		in.Ends = new(end.Local().Format(time.RFC3339))
+	}
+	if text := given("budget"); text != nil {
+		amount, err := units.ParseAmount(*text)
+		if *text != "none" && (err != nil || !(amount > 0) || math.IsInf(amount, 0)) {
+			return in, fmt.Errorf("invalid budget %q: expected a positive number such as 20 or 7.50, or none", *text)
 		}
-		return out.WriteCSV(cmd.OutOrStdout())
+		in.Budget = &amount
+	}
+	quotas, _ := cmd.Flags().GetStringSlice("quota") // the flag exists
+	for _, pair := range quotas {
+		name, value, _ := strings.Cut(strings.ReplaceAll(pair, " ", ""), "=")
+		if limit, err := strconv.Atoi(value); err == nil {
+			in.Quotas[name] = &limit
+		} else if value == "default" {
+			in.Quotas[name] = nil
+		} else {
+			return in, fmt.Errorf("invalid quota %q: expected NAME=NUMBER or NAME=default", pair)
+		}
+	}
+	return in, nil
+}
+
+func courseProgressCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "progress [CLASS]", Short: "Show the progress of all accounts, or of a class", Args: cobra.MaximumNArgs(1),
+		Long: "Show how many steps of each exercise the students have completed. Without a class, the list has the accounts\n" +
+			"that have completed a step. Run this command on a server.",
+		Example: "  mica course progress", ValidArgsFunction: completeClass,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Show(cmd, adminapi.PathCourse+"?"+url.Values{"class": args}.Encode(), printCourseProgress)
+		},
+	})
+}
+
+func printCourseProgress(cmd *cobra.Command, all []adminapi.CourseProgress) {
+	if len(all) == 0 {
+		cli.Println(cmd, "Nobody has completed a step yet.")
+		return
+	}
+
+	header := cli.Row{"account"}
+	for _, e := range all[0].Exercises {
+		header = append(header, e.ID)
+	}
+	cli.Table(cmd, all, header, func(p adminapi.CourseProgress) cli.Row {
+		row := cli.Row{cli.Printable(cmp.Or(p.Name, p.Account))}
+		for _, e := range p.Exercises {
+			row = append(row, fmt.Sprintf("%d/%d", e.Completed, e.Steps))
+		}
+		return row
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,12 +13,14 @@ import (
 
 	"github.com/micacloud/mica/controlplane/cluster"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
 func clusterBackupCommand() *cobra.Command {
-	return &cobra.Command{
+	return local.OnConfig(&cobra.Command{
 		Use: "backup FILE|FOLDER", Short: "Save the cluster's state to a file", Args: cobra.ExactArgs(1),
 		Long: "Save the cluster's state, including every acknowledged change, to a file with a checksum. If you name a\n" +
 			"directory, the file gets a timestamped name. The file contains secrets such as access keys, so store it\n" +
@@ -27,24 +28,13 @@ func clusterBackupCommand() *cobra.Command {
 			"The file does not contain images, volumes, the CA key, or the key file that encrypts secrets (--key-file).\n" +
 			"Keep a copy of the key file separately. To back up images and volumes too, use `mica backup`.",
 		Example: "  mica cluster backup /var/backups/mica",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := newAdminClient(cmd)
-			if err != nil {
-				return err
-			}
-			resp, err := c.open(cmd.Context(), http.MethodGet, "/v1/backup", nil)
-			if err != nil {
-				return err
-			}
-			defer resp.Body.Close()
-			if err := keepBackup(cmd, backupFile(args[0], time.Now()), resp.Body); err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "The backup does not include the key file, which is required to read its access keys and other secrets. "+
-				"Keep a copy of %s separately.\n", c.cfg.KeyPath())
-			return nil
-		},
-	}
+	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+		err := cli.Stream(cmd, "/v1/backup", func(r io.Reader) error {
+			return keepBackup(cmd, backupFile(args[0], time.Now()), r)
+		})
+		return cli.Report(cmd, err, "The backup does not include the key file, which is required to read its access "+
+			"keys and other secrets. Keep a copy of %s separately.\n", cfg.KeyPath())
+	})
 }
 
 // backupName is what a backup in a folder is called, by its time: names sort as times do.
@@ -88,19 +78,18 @@ func keepBackup(cmd *cobra.Command, path string, from io.Reader) error {
 		return err
 	}
 	var info cluster.BackupInfo
-	if err := cluster.ReadBackup(tmp, func(i cluster.BackupInfo, _ io.Reader) error { info = i; return nil }); err != nil {
+	if err := cluster.ReadBackup(tmp,
+		func(i cluster.BackupInfo, _ io.Reader) error { info = i; return nil }); err != nil {
 		return err
 	}
-	if err := os.Rename(tmp, path); err != nil {
-		return err
-	}
-	fmt.Fprintf(cmd.OutOrStdout(), "%s: %d bytes, state version %d, %s\n", path, n, info.Rev, info.At.Format(time.RFC3339))
-	return nil
+	return cli.Report(cmd, os.Rename(tmp, path), "%s: %d bytes, state version %d, %s\n",
+		path, n, info.Rev, info.At.Format(time.RFC3339))
 }
 
 func clusterRestoreCommand() *cobra.Command {
-	c := &cobra.Command{
-		Use: "restore FILE|FOLDER", Short: "Restore the cluster's state into an empty data directory", Args: cobra.ExactArgs(1),
+	c := local.OnConfig(&cobra.Command{
+		Use: "restore FILE|FOLDER", Short: "Restore the cluster's state into an empty data directory",
+		Args: cobra.ExactArgs(1),
 		Long: "Create the first server of a new cluster from a file that `mica cluster backup` wrote. If you name a\n" +
 			"directory, the newest backup in it is used. The old servers must be stopped, and the data directory must not\n" +
 			"contain any state.\n\n" +
@@ -108,29 +97,23 @@ func clusterRestoreCommand() *cobra.Command {
 			"hosts keep running. To keep the old CA, so that existing certificates stay valid, copy the pki directory of an\n" +
 			"old server into the data directory before you restore.",
 		Example: "  mica cluster restore /var/backups/mica",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			path, err := newestBackup(args[0])
-			if err != nil {
-				return err
-			}
-			cfg, err := loadConfig(cmd)
-			if err != nil {
-				return err
-			}
-			err = cluster.ReadBackup(path, func(info cluster.BackupInfo, state io.Reader) error {
-				if err := daemon.RestoreServer(cfg, info, state); err != nil {
-					return err
-				}
-				fmt.Fprintf(cmd.OutOrStdout(), "restored %s: state version %d from %s; start the server with: "+
-					"mica server --data-dir %s\n", path, info.Rev, info.At.Format(time.RFC3339), cfg.DataDir)
-				return nil
-			})
-			if err != nil {
-				return err
-			}
-			return cluster.ReadBackup(path, func(_ cluster.BackupInfo, state io.Reader) error { return showHosts(cmd, cfg, state) })
-		},
-	}
+	}, func(cmd *cobra.Command, cfg *daemon.Config, args []string) error {
+		path, err := newestBackup(args[0])
+		if err != nil {
+			return err
+		}
+		err = cluster.ReadBackup(path, func(info cluster.BackupInfo, state io.Reader) error {
+			err := daemon.RestoreServer(cfg, info, state)
+			return cli.Report(cmd, err, "restored %s: state version %d from %s; start the server with: "+
+				"mica server --data-dir %s\n", path, info.Rev, info.At.Format(time.RFC3339), cfg.DataDir)
+		})
+		if err != nil {
+			return err
+		}
+		return cluster.ReadBackup(path, func(_ cluster.BackupInfo, state io.Reader) error {
+			return showHosts(cmd, cfg, state)
+		})
+	})
 	daemon.ClusterFlags(c.Flags())
 	return c
 }
@@ -145,12 +128,12 @@ func showHosts(cmd *cobra.Command, cfg *daemon.Config, state io.Reader) error {
 	if err := replica.Restore(state); err != nil {
 		return err
 	}
-	if err := lackingKeys(cmd, cfg, replica.View()); err != nil {
+	if err := local.NameMissingKeys(cmd, cfg, replica.View()); err != nil {
 		return err
 	}
 	if hosts := cluster.LetInAgain(replica.View(), ca.Digest()); len(hosts) > 0 {
-		fmt.Fprintln(cmd.OutOrStdout(), "These hosts were members when the backup was created. If you removed any of them later, remove them again "+
-			"with `mica cluster remove`.")
+		cli.Println(cmd, "These hosts were members when the backup was created. If you removed any of them later, "+
+			"remove them again with `mica cluster remove`.")
 		printMembers(cmd, hosts)
 	}
 	return nil
@@ -168,28 +151,54 @@ If a majority of the servers can still be started, start them instead. To contin
 
 func clusterRecoverCommand() *cobra.Command {
 	var yes bool
-	c := &cobra.Command{
+	c := local.OnConfig(&cobra.Command{
 		Use: "recover", Short: "Recover from a permanent loss of quorum", Args: cobra.NoArgs,
 		Long: "Make this server the only server of its cluster. Use this command only if a majority of the servers is\n" +
 			"permanently lost, because committed changes that this server did not receive are lost too. Stop the server\n" +
 			"first. Without --yes, the command only prints the consequences.",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			cfg, err := loadConfig(cmd)
-			if err != nil {
-				return err
-			}
-			if !yes {
-				fmt.Fprintf(cmd.ErrOrStderr(), recoverWarning, cfg.DataDir)
-				return errors.New("nothing was changed")
-			}
-			id, err := daemon.Recover(cfg)
-			if err == nil {
-				fmt.Fprintf(cmd.OutOrStdout(), "%s is now the only server; start it with: mica server --data-dir %s\n", id, cfg.DataDir)
-			}
-			return err
-		},
-	}
+	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+		if !yes {
+			cmd.PrintErrf(recoverWarning, cfg.DataDir)
+			return errors.New("nothing was changed")
+		}
+		id, err := daemon.Recover(cfg)
+		return cli.Report(cmd, err, "%s is now the only server; start it with: mica server --data-dir %s\n",
+			id, cfg.DataDir)
+	})
 	daemon.ClusterFlags(c.Flags())
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that the other servers are permanently lost")
+	return c
+}
+
+const beginAnewWarning = `This lets the server in %s start an empty cloud. Use it only if its log is permanently lost.
+
+  - All records of instances, networks, images and accounts are lost. If you have a backup,
+    restore it instead: mica cluster restore FILE.
+  - Guests that are still running are not affected; mica host list shows them.
+  - Hosts on other machines accept the empty cloud only after you run mica host follow on each.
+  - If the cluster has other servers, rejoin them instead: start this server with --join.
+
+To continue, run the command again with --yes.
+`
+
+func beginAnewCommand() *cobra.Command {
+	var yes bool
+	c := local.OnConfig(&cobra.Command{
+		Use: "begin-anew", Short: "Start an empty cloud on a server that permanently lost its log", Args: cobra.NoArgs,
+		Long: "Let a server that has lost its replicated log start again with an empty cloud. Use this command only if you\n" +
+			"have no backup and the cluster has no other servers. Without --yes, the command only prints the consequences.",
+	}, func(cmd *cobra.Command, cfg *daemon.Config, _ []string) error {
+		if err := daemon.RequireLostLog(cfg); err != nil {
+			return err
+		}
+		if !yes {
+			cmd.PrintErrf(beginAnewWarning, cfg.DataDir)
+			return errors.New("nothing was changed")
+		}
+		return cli.Report(cmd, daemon.BeginAnew(cfg),
+			"%s will start as an empty cloud; run mica up or mica server --bootstrap\n", cfg.DataDir)
+	})
+	daemon.ClusterFlags(c.Flags())
+	c.Flags().BoolVar(&yes, "yes", false, "confirm that the log is permanently lost")
 	return c
 }

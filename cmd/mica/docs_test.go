@@ -22,7 +22,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/services/ec2"
 	"github.com/micacloud/mica/hostagent/agent/metrics"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
@@ -73,7 +72,8 @@ func snippets(name, text string) []snippet {
 		for _, m := range span.FindAllStringSubmatchIndex(prose.String(), -1) {
 			from, to := max(m[2], m[4]), max(m[3], m[5])
 			line := begins + strings.Count(prose.String()[:from], "\n")
-			out = append(out, snippet{fmt.Sprintf("%s:%d", name, line), strings.Join(strings.Fields(prose.String()[from:to]), " ")})
+			out = append(out,
+				snippet{fmt.Sprintf("%s:%d", name, line), strings.Join(strings.Fields(prose.String()[from:to]), " ")})
 		}
 		prose.Reset()
 		begins = at + 1
@@ -168,7 +168,8 @@ func checkFlag(c *cobra.Command, arg string) error {
 	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
 	found := c.Flags().Lookup(name) != nil || c.InheritedFlags().Lookup(name) != nil
 	if !strings.HasPrefix(arg, "--") {
-		found = len(name) == 1 && (c.Flags().ShorthandLookup(name) != nil || c.InheritedFlags().ShorthandLookup(name) != nil)
+		found = len(name) == 1 &&
+			(c.Flags().ShorthandLookup(name) != nil || c.InheritedFlags().ShorthandLookup(name) != nil)
 	}
 	if !found {
 		return fmt.Errorf("%q has no flag %q", c.CommandPath(), arg)
@@ -195,7 +196,8 @@ func TestDocumentedCommandsExist(t *testing.T) {
 }
 
 // notMica are flags and variables in the documentation that are others'.
-var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "MICA_UPDATE", "MICA_SEED", "MICA_SEEDS", "MICA_TEST_STRICT",
+var notMica = []string{"--endpoint-url", "--group-names", "--resource-tags", "MICA_UPDATE", "MICA_SEED", "MICA_SEEDS",
+	"MICA_TEST_STRICT",
 	"MICA_TERRAFORM_MIRROR", "MICA_CI_BASE", "MICA_CACHE"}
 
 // TestDocumentedSettingsExist: a flag that is named alone belongs to some command, and a
@@ -206,13 +208,16 @@ func TestDocumentedSettingsExist(t *testing.T) {
 	variable := regexp.MustCompile(`\bMICA_[A-Z][A-Z_]*[A-Z]\b`)
 	for _, s := range code {
 		var names []string
-		othersFlags := strings.HasPrefix(s.where, "docs/how-to/kubernetes.md:") // the page lists the flags of Kubernetes controllers
-		if word, _, _ := strings.Cut(s.text, " "); strings.HasPrefix(word, "--") && !othersFlags {
+		// The page lists the flags of Kubernetes controllers.
+		othersFlags := strings.HasPrefix(s.where, "docs/how-to/kubernetes.md:")
+		endsString := strings.Count(s.text, `"`)%2 == 1 // it continues a shell variable
+		if word, _, _ := strings.Cut(s.text, " "); strings.HasPrefix(word, "--") && !othersFlags && !endsString {
 			names = append(names, strings.SplitN(word, "=", 2)[0])
 		}
 		for _, v := range variable.FindAllString(s.text, -1) {
 			if !slices.Contains(notMica, v) {
-				names = append(names, "--"+strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(v, "MICA_")), "_", "-"))
+				names = append(names,
+					"--"+strings.ReplaceAll(strings.ToLower(strings.TrimPrefix(v, "MICA_")), "_", "-"))
 			}
 		}
 		for _, name := range names {
@@ -225,7 +230,7 @@ func TestDocumentedSettingsExist(t *testing.T) {
 
 // anyHasFlag looks for a flag in a command and those below it.
 func anyHasFlag(c *cobra.Command, name string) bool {
-	return checkFlag(c, name) == nil || slices.ContainsFunc(c.Commands(), func(s *cobra.Command) bool { return anyHasFlag(s, name) })
+	return slices.ContainsFunc(allCommands(c), func(c *cobra.Command) bool { return checkFlag(c, name) == nil })
 }
 
 // TestTheLabsPageHasItsCommands: docs/lab.md says of each what it does.
@@ -239,21 +244,11 @@ func TestTheLabsPageHasItsCommands(t *testing.T) {
 	}
 }
 
-// TestDocumentedQuotas: docs/reference/quotas.md has every quota with its default.
-func TestDocumentedQuotas(t *testing.T) {
-	_, text := userDocs(t)
-	for name, limit := range ec2.QuotaNames() {
-		if want := fmt.Sprintf("| `%s` | %s |", name, limitText(limit)); !strings.Contains(text["docs/reference/quotas.md"], want) {
-			t.Errorf("docs/reference/quotas.md lacks %s", want)
-		}
-	}
-}
-
 // TestHelpExamplesExist checks the commands and flags in the examples of --help.
 func TestHelpExamplesExist(t *testing.T) {
 	r, seen := documentedRoot(), 0
-	for queue := []*cobra.Command{r}; len(queue) > 0; queue = append(queue[1:], queue[0].Commands()...) {
-		for _, s := range snippets(queue[0].CommandPath(), "```\n"+queue[0].Example+"\n```") {
+	for _, c := range allCommands(r) {
+		for _, s := range snippets(c.CommandPath(), "```\n"+c.Example+"\n```") {
 			for _, args := range commands(s.text) {
 				seen++
 				if err := checkCommand(r, args); err != nil {
@@ -365,7 +360,8 @@ func scrapeSimulated(t *testing.T) []string {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	// An address of this machine that nobody else is likely to use.
-	address := fmt.Sprintf("127.%d.%d.%d:%d", 1+rand.IntN(250), rand.IntN(250), 1+rand.IntN(250), 20000+rand.IntN(10000))
+	address := fmt.Sprintf("127.%d.%d.%d:%d",
+		1+rand.IntN(250), rand.IntN(250), 1+rand.IntN(250), 20000+rand.IntN(10000))
 	r := root()
 	r.SetArgs([]string{
 		"up", "--hypervisor", "sim", "--data-dir", filepath.Join(dir, "data"), "--run-dir", filepath.Join(dir, "run"),

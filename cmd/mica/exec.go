@@ -14,6 +14,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ssm"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/guestexec"
 )
@@ -21,45 +22,34 @@ import (
 // The API returns only this many bytes of a command's standard output and standard error.
 const execStdoutLimit, execStderrLimit = 24000, 8000
 
-// exitStatus is an error that only sets the program's exit status.
-type exitStatus int
-
-// Error implements error.
-func (s exitStatus) Error() string { return fmt.Sprintf("exit status %d", int(s)) }
-
 func execCommand() *cobra.Command {
 	var timeout time.Duration
-	c := &cobra.Command{
-		Use: "exec NAME|ID -- COMMAND [ARG...]", Short: "Run a command in an instance as root, without SSH", Args: cobra.MinimumNArgs(2),
+	c := cli.OnAPI(&cobra.Command{
+		Use: "exec NAME|ID -- COMMAND [ARG...]", Short: "Run a command in an instance as root, without SSH",
+		Args: cobra.MinimumNArgs(2),
 		Long: "Run a command in an instance with Run Command. Print its output when it has ended, and exit with its status.\n" +
 			"A single argument is a shell script. Several arguments are a program and its arguments. Ctrl-C cancels the command.\n\n" +
 			"The guest needs qemu-guest-agent, and the instance needs a role with the policy AmazonSSMManagedInstanceCore.",
 		Example: "  mica exec web -- systemctl restart nginx\n  mica exec web -- 'df -h | grep vda'",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if timeout < time.Second || timeout > 48*time.Hour {
-				return errors.New("--timeout must be from 1s to 48h")
-			}
-			api, err := newAWSClient(cmd)
-			if err != nil {
-				return err
-			}
-			i, err := api.findInstance(cmd.Context(), args[0])
-			if err != nil {
-				return err
-			}
-			id, err := api.sendCommand(context.WithoutCancel(cmd.Context()), *i.InstanceId, execScript(args[1:]),
-				timeout)
-			if err != nil {
-				return err
-			}
-			if err = api.awaitCommand(cmd, id, *i.InstanceId); cmd.Context().Err() != nil {
-				return api.cancelCommand(context.WithoutCancel(cmd.Context()), id)
-			}
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		if timeout < time.Second || timeout > 48*time.Hour {
+			return errors.New("--timeout must be from 1s to 48h")
+		}
+		i, err := api.FindInstance(cmd.Context(), args[0])
+		if err != nil {
 			return err
-		},
-	}
+		}
+		id, err := sendCommand(context.WithoutCancel(cmd.Context()), api, *i.InstanceId, execScript(args[1:]),
+			timeout)
+		if err != nil {
+			return err
+		}
+		if err = awaitCommand(cmd, api, id, *i.InstanceId); cmd.Context().Err() != nil {
+			return cancelCommand(context.WithoutCancel(cmd.Context()), api, id)
+		}
+		return err
+	})
 	c.Flags().DurationVar(&timeout, "timeout", time.Hour, "stop the command after this time")
-	clientFlags(c)
 	return c
 }
 
@@ -68,15 +58,15 @@ func execScript(args []string) string {
 	if len(args) == 1 {
 		return args[0]
 	}
-	words := make([]string, len(args))
-	for i, arg := range args {
-		words[i] = strings.ReplaceAll(guestexec.Quote(arg), "{", "{''") // so that {{ssm:NAME}} stays text
-	}
-	return strings.Join(words, " ")
+	return strings.Join(cli.Map(args, func(arg string) string {
+		return strings.ReplaceAll(guestexec.Quote(arg), "{", "{''") // so that {{ssm:NAME}} stays text
+	}), " ")
 }
 
 // sendCommand makes only one attempt. SendCommand has no client token, so a retry could run the command twice.
-func (c *awsClient) sendCommand(ctx context.Context, instance, script string, timeout time.Duration) (id string, err error) {
+func sendCommand(
+	ctx context.Context, c *cli.API, instance, script string, timeout time.Duration,
+) (id string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 
@@ -94,7 +84,7 @@ func (c *awsClient) sendCommand(ctx context.Context, instance, script string, ti
 	return ptr.Val(ptr.Val(out.Command).CommandId), err
 }
 
-func (c *awsClient) cancelCommand(ctx context.Context, id string) error {
+func cancelCommand(ctx context.Context, c *cli.API, id string) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	if err := client.Call(ctx, c.Client, &ssm.CancelCommandRequest{CommandId: &id}); err != nil {
@@ -104,7 +94,7 @@ func (c *awsClient) cancelCommand(ctx context.Context, id string) error {
 }
 
 // awaitCommand waits until a command has ended, and prints its output.
-func (c *awsClient) awaitCommand(cmd *cobra.Command, id, instance string) error {
+func awaitCommand(cmd *cobra.Command, c *cli.API, id, instance string) error {
 	unfinished := []string{"", "Pending", "InProgress", "Delayed", "Cancelling"}
 	var out *ssm.GetCommandInvocationResult
 	err := backoff.Quick.Poll(cmd.Context(), func() (_ bool, err error) {
@@ -119,16 +109,16 @@ func (c *awsClient) awaitCommand(cmd *cobra.Command, id, instance string) error 
 
 	stdout, stderr := ptr.Val(out.StandardOutputContent), ptr.Val(out.StandardErrorContent)
 	fmt.Fprint(cmd.OutOrStdout(), stdout)
-	fmt.Fprint(cmd.ErrOrStderr(), stderr)
+	cmd.PrintErr(stderr)
 	if len(stdout) >= execStdoutLimit || len(stderr) >= execStderrLimit {
-		fmt.Fprintf(cmd.ErrOrStderr(), "\nmica: the output was cut off; all of it is in /var/lib/mica/commands/%s.0 in the guest\n", id)
+		cmd.PrintErrf("\nmica: the output was cut off; all of it is in /var/lib/mica/commands/%s.0 in the guest\n", id)
 	}
 
 	switch code := ptr.Val(out.ResponseCode); {
 	case *out.StatusDetails == "Success":
 		return nil
 	case *out.StatusDetails == "Failed" && code > 0 && code < 256:
-		return exitStatus(code)
+		return cli.ExitStatus(code)
 	}
 	return fmt.Errorf("command %s ended with the status %s", id, *out.StatusDetails)
 }

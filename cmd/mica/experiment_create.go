@@ -5,9 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -15,9 +13,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen/fis"
+	"github.com/micacloud/mica/controlplane/api/wire/gen/iam"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/sts"
+	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/aws/arn"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
@@ -27,12 +28,14 @@ const defaultExperimentRole = "mica-experiments"
 
 // experimentFaults has the action behind each value of --fault, and the parameter that --duration sets.
 var experimentFaults = map[string]struct{ action, targetKey, targetType, duration, title string }{
-	"stop":       {"aws:ec2:stop-instances", "Instances", "instance", "startInstancesAfterDuration", "Stop and restart instances"},
+	"stop": {"aws:ec2:stop-instances", "Instances", "instance", "startInstancesAfterDuration",
+		"Stop and restart instances"},
 	"reboot":     {"aws:ec2:reboot-instances", "Instances", "instance", "", "Reboot instances"},
 	"terminate":  {"aws:ec2:terminate-instances", "Instances", "instance", "", "Terminate instances"},
 	"disconnect": {"aws:network:disrupt-connectivity", "Subnets", "subnet", "duration", "Disconnect subnets"},
 	"interrupt": {
-		"aws:ec2:send-spot-instance-interruptions", "SpotInstances", "spot-instance", "durationBeforeInterruption", "Interrupt Spot Instances",
+		"aws:ec2:send-spot-instance-interruptions", "SpotInstances", "spot-instance", "durationBeforeInterruption",
+		"Interrupt Spot Instances",
 	},
 }
 
@@ -46,21 +49,23 @@ type templateFlags struct {
 
 func experimentCreateCommand() *cobra.Command {
 	var f templateFlags
-	c := &cobra.Command{
+	c := onExperiments(&cobra.Command{
 		Use: "create NAME", Short: "Create an experiment template", Args: cobra.ExactArgs(1),
 		Long: "Create a template with one fault from flags, or any template from a JSON file in the format of AWS FIS.\n" +
 			"If you name no role, the template uses the role " + defaultExperimentRole + ", which is created if necessary.",
 		Example: "  mica experiment create web-outage --fault stop --tag app=web --count 1 --duration 5m --stop-on errors\n" +
 			"  mica experiment create drill --file template.json",
-		RunE: withExperimentClient(f.create),
-	}
+	}, f.create)
 	flags := c.Flags()
-	flags.StringVar(&f.fault, "fault", "", "the `fault`: stop, reboot, terminate, interrupt (Spot Instances) or disconnect (subnets)")
+	flags.StringVar(&f.fault, "fault", "",
+		"the `fault`: stop, reboot, terminate, interrupt (Spot Instances) or disconnect (subnets)")
 	flags.StringArrayVar(&f.tags, "tag", nil, "select the resources that have the tag `KEY=VALUE` (repeatable)")
-	flags.StringArrayVar(&f.targets, "target", nil, "select an instance by `name` or ID, or a subnet by ID (repeatable)")
+	flags.StringArrayVar(&f.targets, "target", nil,
+		"select an instance by `name` or ID, or a subnet by ID (repeatable)")
 	flags.IntVar(&f.count, "count", 0, "choose this `number` of the selected resources at random (default: all)")
 	flags.IntVar(&f.percent, "percent", 0, "choose this `percentage` of the selected resources at random")
-	flags.DurationVar(&f.duration, "duration", 2*time.Minute, "`time` until the restart, the reconnection or the Spot interruption")
+	flags.DurationVar(&f.duration, "duration", 2*time.Minute,
+		"`time` until the restart, the reconnection or the Spot interruption")
 	flags.StringVar(&f.scope, "scope", "all", "the `traffic` that disconnect blocks: all, availability-zone or vpc")
 	flags.StringArrayVar(&f.alarms, "stop-on", nil, "stop the experiment when this `alarm` fires (repeatable)")
 	flags.StringVar(&f.role, "role", "", "`name` or ARN of the role that injects the faults")
@@ -69,9 +74,8 @@ func experimentCreateCommand() *cobra.Command {
 	for _, name := range []string{"fault", "tag", "target", "count", "percent", "duration", "scope", "stop-on"} {
 		c.MarkFlagsMutuallyExclusive("file", name)
 	}
-	faults := cobra.FixedCompletions(slices.Sorted(maps.Keys(experimentFaults)), cobra.ShellCompDirectiveNoFileComp)
-	_ = c.RegisterFlagCompletionFunc("fault", faults) // fails only if the flag does not exist
-	return withJSON(c)
+	cli.CompleteFlag(c, "fault", cli.Choices(slices.Sorted(maps.Keys(experimentFaults))...))
+	return cli.WithJSON(c)
 }
 
 func (f *templateFlags) create(c experimentClient, args []string) error {
@@ -98,26 +102,15 @@ func (f *templateFlags) create(c experimentClient, args []string) error {
 
 	var created experimentTemplate
 	out, err := client.Do(c.cmd.Context(), c.Client, request)
-	if err := cmp.Or(err, client.Convert(out.ExperimentTemplate, &created)); err != nil {
-		return err
-	}
-	if wantsJSON(c.cmd) {
-		return printJSON(c.cmd, created)
-	}
-	fmt.Fprintf(c.cmd.OutOrStdout(), "Created the template %q (%s). `mica experiment start` runs it.\n",
-		name, created.ID)
-	return nil
+	return cli.Result(c.cmd, &created, cmp.Or(err, client.Convert(out.ExperimentTemplate, &created)), func() {
+		cli.Printf(c.cmd, "Created the template %q (%s). `mica experiment start` runs it.\n", name, created.ID)
+	})
 }
 
 // fromFile reads the input of `aws fis create-experiment-template`, or the output of `aws fis get-experiment-template`.
-func (f *templateFlags) fromFile(experimentClient) (*fis.CreateExperimentTemplateRequest, error) {
+func (f *templateFlags) fromFile(c experimentClient) (*fis.CreateExperimentTemplateRequest, error) {
 	const limit = 1 << 20 // of a request
-	file, err := os.Open(f.file)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, limit+1))
+	text, err := cli.ReadInput(c.cmd, f.file, limit+1)
 	if err != nil {
 		return nil, err
 	}
@@ -225,7 +218,7 @@ func (f *templateFlags) target(
 	for _, name := range f.targets {
 		resource := "subnet/" + name
 		if kind != "subnet" {
-			i, err := c.findInstance(c.cmd.Context(), name)
+			i, err := c.FindInstance(c.cmd.Context(), name)
 			if err != nil {
 				return nil, err
 			}
@@ -236,4 +229,38 @@ func (f *templateFlags) target(
 		target.ResourceArns = append(target.ResourceArns, arn.Of("ec2", c.Region, account, resource))
 	}
 	return target, nil
+}
+
+// roleARN returns the ARN of a role. It creates the default role if that is missing, and never changes an existing
+// role.
+func (c experimentClient) roleARN(name string) (string, error) {
+	if arn.Is(name) {
+		return name, nil
+	}
+	out, err := client.Do(c.cmd.Context(), c.Client, &iam.GetRoleRequest{RoleName: &name})
+	if name == defaultExperimentRole && apierr.Is(err, "NoSuchEntity") {
+		return c.createRole(name)
+	}
+	return ptr.Val(ptr.Val(out.Role).Arn), err
+}
+
+func (c experimentClient) createRole(name string) (string, error) {
+	const trust = `{"Version":"2012-10-17",` +
+		`"Statement":[{"Effect":"Allow","Principal":{"Service":"fis.amazonaws.com"},"Action":"sts:AssumeRole"}]}`
+	request := &iam.CreateRoleRequest{RoleName: &name, AssumeRolePolicyDocument: new(trust)}
+	out, err := client.Do(c.cmd.Context(), c.Client, request)
+	if err != nil {
+		return "", fmt.Errorf("create the role %s (--role uses an existing role instead): %w", name, err)
+	}
+	for _, policy := range []string{"AWSFaultInjectionSimulatorEC2Access", "AWSFaultInjectionSimulatorNetworkAccess"} {
+		attach := &iam.AttachRolePolicyRequest{
+			RoleName: &name, PolicyArn: new(arn.IAM("aws", "policy/service-role/"+policy)),
+		}
+		if err := client.Call(c.cmd.Context(), c.Client, attach); err != nil {
+			return "", fmt.Errorf("the new role %s lacks the policy %s; delete the role before you try again: %w",
+				name, policy, err)
+		}
+	}
+	c.cmd.PrintErrf("Created the role %s, which may inject faults into all of the account's instances and subnets.\n", name)
+	return *out.Role.Arn, nil
 }

@@ -5,51 +5,39 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net/http"
+	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
-	"github.com/micacloud/mica/controlplane/state/consensus"
+	"github.com/micacloud/mica/controlplane/services/iam"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/hostagent/agent"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 func explainCommand() *cobra.Command {
-	c := &cobra.Command{Use: "explain", Short: "Explain an instance, a network path or a permission decision"}
 	instance := &cobra.Command{
-		Use: "instance NAME|ID", Short: "Show an instance's state, boots and resources on its host", Args: cobra.ExactArgs(1),
+		Use: "instance NAME|ID", Short: "Show an instance's state, boots and resources on its host",
+		Args: cobra.ExactArgs(1),
 		Long: "Show an instance's record, network interfaces, security groups and boot history. Also show its resources on\n" +
 			"the host, with the commands that inspect them.",
 		Example: "  mica explain instance web",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := newAdminClient(cmd)
-			if err != nil {
-				return err
+			path := cli.Path("/v1/instances", args[0])
+			if cli.WantsJSON(cmd) {
+				return printResponse(cmd, path)
 			}
-			if asJSON, _ := cmd.Flags().GetBool("json"); asJSON {
-				resp, err := c.open(cmd.Context(), http.MethodGet, "/v1/instances/"+args[0], nil)
-				if err != nil {
-					return err
-				}
-				defer resp.Body.Close()
-				_, err = io.Copy(cmd.OutOrStdout(), resp.Body)
-				return err
-			}
-			e, err := c.explain(cmd.Context(), args[0])
-			if err != nil {
-				return err
-			}
-			printExplanation(cmd.OutOrStdout(), e)
-			return nil
+			e, err := cli.Get[adminapi.Explanation](cmd, path)
+			return cli.Result(cmd, e, err, func() { printExplanation(cmd.OutOrStdout(), &e) })
 		},
 	}
-	instance.Flags().Bool("json", false, "print the output as JSON")
-	c.AddCommand(instance, explainPathCommand(), explainAccessCommand())
-	return c
+	return cli.Group(&cobra.Command{
+		Use: "explain", Short: "Explain an instance, a network path or a permission decision",
+	},
+		cli.WithJSON(instance), explainPathCommand(), explainAccessCommand())
 }
 
 func printExplanation(w io.Writer, e *adminapi.Explanation) {
@@ -61,37 +49,31 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 	if e.Reason.Message != e.Reason.Code { // "pending" stays there from the launch, and says nothing
 		fmt.Fprintf(w, "  reason      %s\n", e.Reason.Message)
 	}
-	fmt.Fprintf(w, "  record      %s from %s in %s, desired state %s, boot %d\n", i.Type, i.ImageID, i.Zone, i.Effective(), i.Epoch)
-	fmt.Fprintf(w, "  metadata    tokens %s, hop limit %d, endpoint %s\n", i.Metadata.HTTPTokens, i.Metadata.HopLimit, i.Metadata.HTTPEndpoint)
+	fmt.Fprintf(w, "  record      %s from %s in %s, desired state %s, boot %d\n",
+		i.Type, i.ImageID, i.Zone, i.Effective(), i.Epoch)
+	fmt.Fprintf(w, "  metadata    tokens %s, hop limit %d, endpoint %s\n",
+		i.Metadata.HTTPTokens, i.Metadata.HopLimit, i.Metadata.HTTPEndpoint)
 	if v := e.Volume; v != nil {
-		fmt.Fprintf(w, "  root        %s, %d GiB, %s, based on image %s\n", v.ID, v.SizeGiB, v.State, v.ImageDigest[:min(12, len(v.ImageDigest))])
+		fmt.Fprintf(w, "  root        %s, %d GiB, %s, based on image %s\n",
+			v.ID, v.SizeGiB, v.State, v.ImageDigest[:min(12, len(v.ImageDigest))])
 	}
+
 	for _, n := range e.Interfaces {
-		public := "none"
-		if n.PublicIP.IsValid() {
-			public = n.PublicIP.String()
-		}
-		private := n.PrivateIP.String()
-		if n.IPv6Only() {
-			private = "IPv6-only (link-local " + private + ")"
-		}
-		fmt.Fprintf(w, "  interface   %s %s in %s, public %s, groups %s\n", n.ID, private, n.Subnet, public, strings.Join(n.Groups, " "))
-		for _, a := range n.IPv6Addrs() {
-			fmt.Fprintf(w, "    ipv6 address %s\n", a)
-		}
-		for _, p := range n.IPv6Prefixes {
-			fmt.Fprintf(w, "    ipv6 prefix %s\n", p)
-		}
+		public := cli.Either(n.PublicIP.IsValid(), n.PublicIP.String(), "none")
+		private := fmt.Sprintf(cli.Either(n.IPv6Only(), "IPv6-only (link-local %s)", "%s"), n.PrivateIP)
+		fmt.Fprintf(w, "  interface   %s %s in %s, public %s, groups %s\n",
+			n.ID, private, n.Subnet, public, strings.Join(n.Groups, " "))
+		cli.Lines(w, "    ipv6 address %s", n.IPv6Addrs())
+		cli.Lines(w, "    ipv6 prefix %s", n.IPv6Prefixes)
 	}
 	for _, a := range e.Instance.OutsideIPv6 {
 		fmt.Fprintf(w, "  outside     %s stands for %s on the LAN\n", a.Outside, a.Inside)
 	}
 	for _, g := range e.Groups {
 		fmt.Fprintf(w, "  group       %s %q\n", g.ID, g.Name)
-		for _, r := range g.Rules {
-			fmt.Fprintf(w, "    %s\n", ruleText(r))
-		}
+		cli.Lines(w, "    %s", cli.Map(g.Rules, ruleText))
 	}
+
 	for _, b := range e.Boots {
 		printBoot(w, b)
 	}
@@ -100,10 +82,7 @@ func printExplanation(w io.Writer, e *adminapi.Explanation) {
 }
 
 func ruleText(r *model.SecurityRule) string {
-	direction, peer := "in from", r.Source
-	if r.Egress {
-		direction = "out to"
-	}
+	direction, peer := cli.Either(r.Egress, "out to", "in from"), r.Source
 	if r.CIDR.IsValid() {
 		peer = r.CIDR.String()
 	}
@@ -130,12 +109,9 @@ func printBoot(w io.Writer, b *model.Boot) {
 	if m := b.Hardware.CPUModel; m.Name != "" {
 		fmt.Fprintf(w, "  CPU model   %s\n", cpuModelText(m))
 	}
-	if b.Reason.Message != "" {
-		fmt.Fprintf(w, "  reported    %s\n", b.Reason.Message)
-	}
-	if b.Impaired != "" {
-		fmt.Fprintf(w, "  impaired    %s\n", b.Impaired)
-	}
+	cli.Detail(w, "reported", b.Reason.Message)
+	cli.Detail(w, "impaired", b.Impaired)
+
 	steps := slices.Clone(b.Steps)
 	slices.SortStableFunc(steps, func(x, y model.BootEvent) int { return x.At.Compare(y.At) })
 	for _, s := range steps {
@@ -155,6 +131,7 @@ func printOnHost(w io.Writer, e *adminapi.Explanation) {
 		fmt.Fprintf(w, "\nOn the host: cannot parse the agent's response: %v\n", err)
 		return
 	}
+
 	fmt.Fprintf(w, "\nOn host %s\n  directory   %s\n", h.Host, h.Dir)
 	for _, g := range h.Guest {
 		fmt.Fprintf(w, "  guest       boot %d is %s %s\n", g.Epoch, g.State, g.End)
@@ -164,52 +141,47 @@ func printOnHost(w io.Writer, e *adminapi.Explanation) {
 			fmt.Fprintf(w, "  interface   %-22s %s in the guest\n", mac, g.NICs[mac])
 		}
 	}
-	for _, l := range h.Leases {
-		fmt.Fprintf(w, "  lease       %s\n", l)
-	}
+	cli.Detail(w, "lease", h.Leases...)
 	for _, o := range h.Network {
-		there := ""
-		if !o.Present {
-			there = "   (missing!)"
-		}
-		fmt.Fprintf(w, "  %-11s %-22s %s%s\n", o.Kind, o.Name, o.Command, there)
+		fmt.Fprintf(w, "  %-11s %-22s %s%s\n", o.Kind, o.Name, o.Command, cli.Either(o.Present, "", "   (missing!)"))
 	}
-	for _, c := range h.Domain.Commands {
-		fmt.Fprintf(w, "  inspect     %s\n", c)
-	}
-	for _, s := range h.Steps {
-		fmt.Fprintf(w, "  next        %s\n", s)
-	}
-	for _, p := range h.Problems {
-		fmt.Fprintf(w, "  problem     %s\n", p)
-	}
+	cli.Detail(w, "inspect", h.Domain.Commands...)
+	cli.Detail(w, "next", h.Steps...)
+	cli.Detail(w, "problem", h.Problems...)
 	if h.Domain.Definition != "" {
 		fmt.Fprintf(w, "\n%s\n", h.Domain.Definition)
 	}
 }
 
-// printLog prints the audit log, a line each update and one each row.
-func printLog(w io.Writer, r io.Reader) error {
-	return decodeLines(r, func(rec consensus.LogRecord) error {
-		what := rec.Action
-		if rec.Epoch {
-			what = "(new leader term)"
-		}
-		if rec.Refused {
-			what += " (rejected: based on a state version that was lost)"
-		}
-		if _, err := fmt.Fprintf(w, "%d %s %s by %s %s\n", rec.Index, rec.Time.Format(time.RFC3339Nano), what, rec.Actor, rec.RequestID); err != nil {
-			return err
-		}
-		for _, row := range rec.Rows {
-			verb := "put"
-			if row.Deleted {
-				verb = "delete"
+func explainAccessCommand() *cobra.Command {
+	var given []string
+	c := &cobra.Command{
+		Use: "access WHO ACTION [RESOURCE]", Short: "Show which policy statement allows or denies an action",
+		Args: cobra.RangeArgs(2, 3),
+		Long: "Evaluate a request with the same code as a real API call, without performing the action.\n\n" +
+			"WHO is the ARN of a user, role or account root, an access key ID, or a name that matches exactly one user or\n" +
+			"role. RESOURCE is an ID or an ARN, and its current tags and properties are used. Use --given for condition\n" +
+			"keys that would come from the request.",
+		Example: "  mica explain access amy ec2:StopInstances i-0123456789abcdef0\n  mica explain access amy CreateVolume --given ec2:VolumeSize=500",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			q := url.Values{"who": {args[0]}, "action": {args[1]}, "given": given}
+			if len(args) > 2 {
+				q.Set("resource", args[2])
 			}
-			if _, err := fmt.Fprintf(w, "    %s %s %s\n", verb, row.Table, row.ID); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+			e, err := cli.Get[iam.Explanation](cmd, "/v1/access/explain?"+q.Encode())
+			return cli.Result(cmd, e, err, func() { printAccess(cmd.OutOrStdout(), &e) })
+		},
+	}
+	c.Flags().StringArrayVar(&given, "given", nil, "condition key of the request, as `key=value`; can be repeated")
+	c.Flags().Bool("json", false, "print the output as JSON, including all condition keys")
+	return c
+}
+
+func printAccess(w io.Writer, e *iam.Explanation) {
+	may := cli.Either(e.Decision == "allowed", "may", "may not")
+	fmt.Fprintf(w, "%s %s perform %s on %s\n  because  %s\n", e.Who, may, e.Action, e.Resource, e.Because)
+	for _, s := range e.Statements {
+		fmt.Fprintf(w, "  %-7s  %s, statement %d, line %d\n", s.Effect, s.Policy, s.Statement, s.Line)
+	}
+	cli.Lines(w, "  warning  %s", e.Warnings)
 }

@@ -5,11 +5,15 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/services/course"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 // helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
 var helpGroups = []struct{ title, commands string }{
-	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback clone job cd hardware auto-stop"},
+	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
+		"clone job cd hardware auto-stop"},
 	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
 	{"Operate the cloud", "host lan instance volume rebalance encryption cluster token backup mail"},
 	{"Costs", "usage budget price offering advice"},
@@ -31,4 +35,54 @@ func groupCommands(root *cobra.Command) {
 	}
 	root.SetHelpCommandGroupID(otherGroup)
 	root.SetCompletionCommandGroupID(otherGroup)
+}
+
+// argumentSources gives the names for the first argument of a command, by that argument's word in the usage line.
+var argumentSources = map[string]cli.Names{
+	"NAME|ID": instanceNames, "INSTANCE": instanceNames, "[INSTANCE]": instanceNames,
+	"HOST": hostNames, "ACCOUNT": accountNames, "[ACCOUNT]": accountNames,
+	"IMAGE": imageNames, "AMI": imageIDs, "EXERCISE[/STEP]": courseNames,
+	"TEMPLATE": experimentTemplateNames, "EXPERIMENT": experimentIDs,
+}
+
+// commandSources takes precedence over argumentSources.
+var commandSources = map[string]cli.Names{
+	"mica launch":    func(cmd *cobra.Command) []string { return append(catalogNames(cmd), imageNames(cmd)...) },
+	"mica image get": catalogNames,
+}
+
+// completeNames adds completion to a command, unless it has its own.
+func completeNames(c *cobra.Command) {
+	words := strings.Fields(c.Use)
+	if len(words) < 2 || c.ValidArgsFunction != nil {
+		return
+	}
+	word, repeats := strings.CutSuffix(words[1], "...")
+	source, ok := commandSources[c.CommandPath()]
+	if !ok {
+		if source, ok = argumentSources[word]; !ok {
+			return
+		}
+	}
+
+	c.ValidArgsFunction = func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 && word == "AMI" {
+			return nil, cobra.ShellCompDirectiveDefault // a file follows
+		}
+		if len(args) > 0 && !repeats {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		names, directive := source.Complete(cmd, args, "")
+		return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(args, name) }), directive
+	}
+}
+
+func courseNames(*cobra.Command) (names []string) {
+	for _, e := range course.Exercises() {
+		names = append(names, e.ID)
+		for _, s := range e.Steps {
+			names = append(names, s.ID)
+		}
+	}
+	return names
 }

@@ -1,33 +1,32 @@
 package main
 
 import (
-	"context"
+	"cmp"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/imagestore"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/client/operator"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 	"github.com/micacloud/mica/internal/net/download"
 )
 
 func imageCommand() *cobra.Command {
-	c := &cobra.Command{Use: "image", Short: "Download, build, import, export, list and delete images"}
-	c.AddCommand(imageGetCommand(), imageCatalogCommand(), imageImportCommand(), imageListCommand(), imageBuildCommand(), imageUploadCommand(), imageExportCommand())
-	c.AddCommand(imageAliasCommand(), imageDeleteCommand())
-	return c
+	return cli.Group(&cobra.Command{Use: "image", Short: "Download, build, import, export, list and delete images"},
+		imageGetCommand(), imageCatalogCommand(), imageImportCommand(), imageListCommand(), imageBuildCommand(),
+		imageUploadCommand(), imageExportCommand(), imageAliasCommand(), imageDeleteCommand())
 }
 
 func imageImportCommand() *cobra.Command {
@@ -57,13 +56,14 @@ func imageImportCommand() *cobra.Command {
 				return err
 			}
 			if in.Format != "" && !slices.Contains(imagestore.Formats, imagestore.Format(in.Format)) {
-				return fmt.Errorf("invalid --format %q: expected one of %v; omit it to detect the format", in.Format, imagestore.Formats)
+				return fmt.Errorf("invalid --format %q: expected one of %v; omit it to detect the format",
+					in.Format, imagestore.Formats)
 			}
-			if in.Name == "" {
-				in.Name = nameOfFile(source)
-			}
+
+			in.Name = cmp.Or(in.Name, nameOfFile(source))
 			if !isURL && sha512 != "" {
-				return fmt.Errorf("--sha512 is supported only for URLs; compare the checksum with the output of sha512sum %s", source)
+				return fmt.Errorf("--sha512 is supported only for URLs; "+
+					"compare the checksum with the output of sha512sum %s", source)
 			}
 			if !isURL {
 				return importImage(cmd, source, in)
@@ -73,9 +73,11 @@ func imageImportCommand() *cobra.Command {
 	}
 	imageFlags(c, &in)
 	platformFlag(c, &in.Platform)
-	c.Flags().StringVar(&in.SHA256, "sha256", "", "expected SHA-256 `checksum` of the file; a URL requires this flag or --sha512")
+	c.Flags().StringVar(&in.SHA256, "sha256", "",
+		"expected SHA-256 `checksum` of the file; a URL requires this flag or --sha512")
 	c.Flags().StringVar(&sha512, "sha512", "", "expected SHA-512 `checksum` of the file; only for URLs")
-	c.Flags().StringVar(&in.Format, "format", "", "expected disk `format`, one of: "+strings.Trim(fmt.Sprint(imagestore.Formats), "[]")+" (default: detected)")
+	c.Flags().StringVar(&in.Format, "format", "",
+		"expected disk `format`, one of: "+strings.Trim(fmt.Sprint(imagestore.Formats), "[]")+" (default: detected)")
 	return c
 }
 
@@ -99,28 +101,16 @@ func imageFlags(c *cobra.Command, in *adminapi.Image) {
 	c.Flags().StringVar(&in.Description, "description", "", "description of the AMI")
 	c.Flags().StringVar(&in.Region, "region", "", "`region` of the AMI (default: the first region)")
 	archFlag(c, &in.Arch)
-	c.Flags().StringVar(&in.BootMode, "boot-mode", "", "boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
-	c.Flags().BoolVar(&in.SecureBoot, "secure-boot", false, "enable UEFI Secure Boot for instances; requires --boot-mode uefi")
-	c.Flags().StringVar(&in.TPM, "tpm", "", "give instances a TPM of this `version`, which must be v2.0; requires --boot-mode uefi")
+	c.Flags().StringVar(&in.BootMode, "boot-mode", "",
+		"boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
+	c.Flags().BoolVar(&in.SecureBoot, "secure-boot", false,
+		"enable UEFI Secure Boot for instances; requires --boot-mode uefi")
+	c.Flags().StringVar(&in.TPM, "tpm", "",
+		"give instances a TPM of this `version`, which must be v2.0; requires --boot-mode uefi")
 	c.Flags().BoolVar(&in.Public, "public", true, "let every account launch the AMI")
-	c.Flags().IntVar(&in.RootGiB, "root-size", 0, "default size of the root volume in `GiB`; a larger disk keeps its size (default 8, or 20 for an ISO)")
+	c.Flags().IntVar(&in.RootGiB, "root-size", 0,
+		"default size of the root volume in `GiB`; a larger disk keeps its size (default 8, or 20 for an ISO)")
 	importAliasFlags(c)
-}
-
-// imageEndings are what the names of files end in that people have disks in.
-var imageEndings = strings.Fields(".gz .xz .zst .bz2 .zip .tar .tgz .txz .qcow2 .img .raw .vmdk .vhd .vhdx .vdi .ova .iso")
-
-// nameOfFile is what an image is called by its file: debian-12 for debian-12.qcow2.xz.
-func nameOfFile(file string) string {
-	name := path.Base(file)
-	known := func(ending string) bool { return slices.Contains(imageEndings, strings.ToLower(ending)) }
-	if !known(path.Ext(name)) {
-		return strings.TrimSuffix(name, path.Ext(name))
-	}
-	for known(path.Ext(name)) && path.Ext(name) != name {
-		name = strings.TrimSuffix(name, path.Ext(name))
-	}
-	return name
 }
 
 // imageSource returns what an argument names: a file, or the path within a URL.
@@ -139,101 +129,82 @@ func imageSource(arg string) (source string, isURL bool, err error) {
 	return u.Path, true, nil
 }
 
-func importImage(cmd *cobra.Command, path string, in adminapi.Image) error {
-	c, err := newAdminClient(cmd)
-	if err != nil {
-		return err
-	}
-	c.completeArch(cmd.Context(), &in)
+func importImage(cmd *cobra.Command, path string, in adminapi.Image) (err error) {
+	completeArch(cmd, &in)
 	if in.Path, err = filepath.Abs(path); err != nil {
 		return err
 	}
 	check := in
-	if _, err := c.checkImage(cmd.Context(), &check); err != nil {
+	if _, err := checkImage(cmd, &check); err != nil {
 		return fmt.Errorf("import %s: %w", path, err)
 	}
-	return c.registerImage(cmd, path, in)
+	return registerImage(cmd, path, in)
 }
 
-// checkImage has the server say what is wrong with a description before the file comes. It
-// returns the AMI when the same file has the name already, and takes out of the description
-// what a server of an earlier version does not know.
-func (c *adminClient) checkImage(ctx context.Context, in *adminapi.Image) (ami string, err error) {
+// checkImage has the server say what is wrong with a description before the file comes. It returns the AMI if the same
+// file has the name already. It removes from the description what a server of an older release does not know.
+func checkImage(cmd *cobra.Command, in *adminapi.Image) (ami string, err error) {
 	in.Check = true
-	var out struct {
-		ID string `json:"image_id"`
-	}
-	err = c.do(ctx, http.MethodPost, "/v1/images", in, &out)
-	if err != nil && strings.Contains(err.Error(), `unknown field "source"`) {
+	out, err := cli.Post[registeredImage](cmd, "/v1/images", in)
+
+	// Only servers of older releases lack these fields. They send no codes, so their texts are the fallback.
+	if operator.OlderServerSays(err, `unknown field "source"`) {
 		in.Source = ""
-		err = c.do(ctx, http.MethodPost, "/v1/images", in, &out)
+		out, err = cli.Post[registeredImage](cmd, "/v1/images", in)
 	}
-	if err != nil && strings.Contains(err.Error(), `unknown field "check"`) {
-		return "", nil // a server of an earlier version says it later
+	if operator.OlderServerSays(err, `unknown field "check"`) {
+		return "", nil // it reports any problem at the import
 	}
 	return out.ID, err
 }
 
+type registeredImage struct {
+	ID    string         `json:"image_id"`
+	Image adminapi.Image `json:"image"`
+}
+
 // registerImage makes an AMI of a file that the server can read, or has in its store.
-func (c *adminClient) registerImage(cmd *cobra.Command, source string, in adminapi.Image) error {
-	var out struct {
-		ID    string         `json:"image_id"`
-		Image adminapi.Image `json:"image"`
-	}
-	if err := c.do(cmd.Context(), http.MethodPost, "/v1/images", in, &out); err != nil {
+func registerImage(cmd *cobra.Command, source string, in adminapi.Image) error {
+	out, err := cli.Post[registeredImage](cmd, "/v1/images", in)
+	if err != nil {
 		return fmt.Errorf("import %s: %w", source, err)
 	}
 	if out.Image.Note != "" {
-		fmt.Fprintln(cmd.ErrOrStderr(), "warning:", out.Image.Note)
+		cmd.PrintErrln("warning:", out.Image.Note)
 	}
 	if out.Image.ISO {
-		fmt.Fprintf(cmd.ErrOrStderr(), "The file is an ISO. Install from it with `mica launch %[1]s`, or insert it with `mica cd insert INSTANCE %[1]s`.\n", out.ID)
+		cmd.PrintErrf("The file is an ISO. Install from it with `mica launch %[1]s`, "+
+			"or insert it with `mica cd insert INSTANCE %[1]s`.\n", out.ID)
 	}
-	fmt.Fprintln(cmd.OutOrStdout(), out.ID)
+	cli.Println(cmd, out.ID)
 	if o := out.Image.OVA; o != nil && len(o.Data) > 0 {
-		if err := c.awaitImage(cmd, out.ID); err != nil {
+		if err := awaitImage(cmd, out.ID); err != nil {
 			return err
 		}
 	}
-	c.notePublic(cmd, out.ID)
-	return c.aliasImported(cmd, out.ID)
+	notePublic(cmd, out.ID)
+	return aliasImported(cmd, out.ID)
 }
 
 // notePublic says so if every account can launch an image: that is what an import does
 // unless told otherwise. The image that has the name and the contents already may be private.
-func (c *adminClient) notePublic(cmd *cobra.Command, id string) {
-	var all []*model.Image
-	if c.do(cmd.Context(), http.MethodGet, "/v1/images", nil, &all) != nil {
-		return // the import is done, and this is a remark
-	}
+func notePublic(cmd *cobra.Command, id string) {
+	all, _ := cli.Get[[]*model.Image](cmd, "/v1/images") // the import is done, and this is a remark
 	if slices.ContainsFunc(all, func(i *model.Image) bool { return i.ID == id && i.Public }) {
-		fmt.Fprintf(cmd.ErrOrStderr(), "%s is public, so every account in this cloud can launch it. "+
+		cmd.PrintErrf("%s is public, so every account in this cloud can launch it. "+
 			"To keep an image private, import it with --public=false\n", id)
 	}
 }
 
 func imageListCommand() *cobra.Command {
-	return withJSON(&cobra.Command{
+	return cli.WithJSON(&cobra.Command{
 		Use: "list", Short: "List images", Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, err := newAdminClient(cmd)
-			if err != nil {
-				return err
-			}
-			var all []*model.Image
-			if err := c.do(cmd.Context(), http.MethodGet, "/v1/images", nil, &all); err != nil {
-				return err
-			}
-			if wantsJSON(cmd) {
-				return printList(cmd, all)
-			}
-			t := newTable(cmd)
-			t.AppendHeader(table.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"})
-			for _, i := range all {
-				t.AppendRow(table.Row{i.ID, i.Name, i.Region, i.Arch, i.State, mib(i.SizeBytes), mib(i.VirtualBytes), i.Digest[:min(12, len(i.Digest))]})
-			}
-			t.Render()
-			return nil
+			header := cli.Row{"image", "name", "region", "arch", "state", "size", "disk", "digest"}
+			return cli.List(cmd, "/v1/images", header, func(i *model.Image) cli.Row {
+				return cli.Row{i.ID, i.Name, i.Region, i.Arch, i.State, mib(i.SizeBytes), mib(i.VirtualBytes),
+					i.Digest[:min(12, len(i.Digest))]}
+			})
 		},
 	})
 }
@@ -250,34 +221,28 @@ func imageBuildCommand() *cobra.Command {
 			if suite != "" && args[0] != "debian" {
 				return fmt.Errorf("--suite applies only to debian, not to %s", args[0])
 			}
+			image := deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}
 			if only != "" {
-				if err := deploy.BuildImage(cmd.Context(), deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}, only, cmd.ErrOrStderr()); err != nil {
-					return err
-				}
-				fmt.Fprintln(cmd.OutOrStdout(), only)
-				return nil
+				return cli.Report(cmd, deploy.BuildImage(cmd.Context(), image, only, cmd.ErrOrStderr()), "%s\n", only)
 			}
-			if in.Name == "" {
-				in.Name = strings.TrimSuffix(args[0]+"-"+suite, "-")
-			}
+
+			in.Name = cmp.Or(in.Name, strings.TrimSuffix(args[0]+"-"+suite, "-"))
 			in.Format = "qcow2"
-			c, err := newAdminClient(cmd)
-			if err != nil {
-				return err
-			}
-			c.completeArch(cmd.Context(), &in)
+			completeArch(cmd, &in)
 			check := in
 			check.SHA256 = strings.Repeat("0", 64) // no file is built twice, so a name that is taken stays so
-			if _, err := c.checkImage(cmd.Context(), &check); err != nil {
+			if _, err := checkImage(cmd, &check); err != nil {
 				return err
 			}
-			dir, err := os.MkdirTemp(buildDir(), "mica-image-")
+
+			dir, err := workDir()
 			if err != nil {
 				return err
 			}
 			defer os.RemoveAll(dir)
 			out := filepath.Join(dir, args[0]+".qcow2")
-			if err := deploy.BuildImage(cmd.Context(), deploy.Image{Name: args[0], Suite: suite, Arch: cpuarch.Arch(in.Arch)}, out, cmd.ErrOrStderr()); err != nil {
+			image.Arch = cpuarch.Arch(in.Arch)
+			if err := deploy.BuildImage(cmd.Context(), image, out, cmd.ErrOrStderr()); err != nil {
 				return err
 			}
 			return importImage(cmd, out, in)
@@ -285,23 +250,68 @@ func imageBuildCommand() *cobra.Command {
 	}
 	imageFlags(c, &in)
 	c.Flags().StringVar(&only, "output", "", "write the image to this `file` instead of importing it")
-	c.Flags().StringVar(&suite, "suite", "", "Debian `release`: bookworm, trixie or sid (default: the release of this machine)")
+	c.Flags().StringVar(&suite, "suite", "",
+		"Debian `release`: bookworm, trixie or sid (default: the release of this machine)")
 	return c
 }
 
-// buildDir is where images are built: /tmp is often in memory, and a disk takes gigabytes.
-func buildDir() string {
-	if dir := os.Getenv("TMPDIR"); dir != "" {
-		return dir
-	}
-	return "/var/tmp"
-}
-
-func newTable(cmd *cobra.Command) table.Writer {
-	t := table.NewWriter()
-	t.SetOutputMirror(cmd.OutOrStdout())
-	t.SetStyle(table.StyleLight)
-	return t
+// workDir creates a directory for an image's files. /tmp is often in memory, and a disk takes gigabytes.
+func workDir() (string, error) {
+	return os.MkdirTemp(cmp.Or(os.Getenv("TMPDIR"), "/var/tmp"), "mica-image-")
 }
 
 func mib(n int64) string { return fmt.Sprintf("%d MiB", n>>20) }
+
+// completeArch gives an image without an architecture that of its region's hosts. If they have both, or cannot be
+// listed, the image gets this machine's.
+func completeArch(cmd *cobra.Command, in *adminapi.Image) {
+	if in.Arch != "" {
+		return
+	}
+	in.Arch = string(cpuarch.Native())
+	type host struct{ Region, Arch string }
+	hosts, _ := cli.Get[[]host](cmd, "/v1/hosts")
+	hosts = slices.DeleteFunc(hosts, func(h host) bool {
+		return h.Arch == "" || in.Region != "" && h.Region != in.Region
+	})
+	if len(hosts) > 0 && !slices.ContainsFunc(hosts, func(h host) bool { return h.Arch == in.Arch }) {
+		in.Arch = hosts[0].Arch
+	}
+}
+
+// platformValue is the flag --platform.
+type platformValue string
+
+func platformFlag(c *cobra.Command, platform *string) {
+	c.Flags().Var((*platformValue)(platform), "platform",
+		"operating `system`: linux or windows (default: as an OVA says, or else linux)")
+}
+
+func (p *platformValue) String() string { return string(*p) }
+
+func (p *platformValue) Type() string { return "string" }
+
+func (p *platformValue) Set(value string) error {
+	if value = strings.ToLower(value); value != "linux" && value != model.PlatformWindows {
+		return errors.New("expected linux or windows")
+	}
+	*p = platformValue(value)
+	return nil
+}
+
+// awaitImage waits while hosts make snapshots of the other disks of an imported OVA.
+func awaitImage(cmd *cobra.Command, id string) error {
+	show := cli.Changes(cmd.ErrOrStderr())
+	return cli.Watch(cmd, "/v1/images", func(all []*model.Image) (bool, error) {
+		at := slices.IndexFunc(all, func(i *model.Image) bool { return i.ID == id })
+		switch {
+		case at >= 0 && all[at].State == lifecycle.ImageAvailable:
+			return true, nil
+		case at < 0 || all[at].State != lifecycle.ImagePending:
+			return false, fmt.Errorf("the data disks of %s were not imported; `aws ec2 describe-snapshots` has the "+
+				"reason. Delete the image with `mica image delete %[1]s` before you try again", id)
+		}
+		show("storing the data disks of " + id + " as snapshots, which continues if you interrupt this command")
+		return false, nil
+	})
+}

@@ -11,46 +11,38 @@ import (
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 )
 
 func imageDeleteCommand() *cobra.Command {
-	var yes bool
-	c := &cobra.Command{
-		Use: "delete IMAGE", Aliases: []string{"rm"}, Short: "Delete an image and its snapshots", Args: cobra.ExactArgs(1),
+	return cli.WithYes(cli.OnAPI(&cobra.Command{
+		Use: "delete IMAGE", Aliases: []string{"rm"}, Short: "Delete an image and its snapshots",
+		Args: cobra.ExactArgs(1),
 		Long: "Deregister an image of your account, and delete the snapshots that only this image uses. IMAGE is the image's\n" +
 			"name or ID. Existing instances are not affected. The command uses an account's access key, so it works from any\n" +
 			"machine.",
 		Example: "  mica image delete debian-12",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			api, err := newAWSClient(cmd)
-			if err != nil {
-				return err
-			}
-			image, err := api.ownImage(cmd.Context(), args[0])
-			if err != nil {
-				return err
-			}
-			who := "You"
-			if ptr.Val(image.Public) {
-				who = "All accounts"
-			}
-			question := fmt.Sprintf("Delete %s (%s) and its snapshots? %s will no longer be able to launch it. Existing instances are not affected.",
-				*image.Name, *image.ImageId, who)
-			if !yes && !confirm(cmd, question) {
-				return errors.New("the image was not deleted; answer yes, or add --yes")
-			}
-			return api.deleteImage(cmd, image)
-		},
-	}
-	clientFlags(c)
-	c.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
-	return c
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		image, err := ownImage(cmd.Context(), api, args[0])
+		if err != nil {
+			return err
+		}
+
+		who := cli.Either(ptr.Val(image.Public), "All accounts", "You")
+		question := fmt.Sprintf("Delete %s (%s) and its snapshots? %s will no longer be able to launch it. "+
+			"Existing instances are not affected.",
+			*image.Name, *image.ImageId, who)
+		if !cli.Confirm(cmd, question) {
+			return errors.New("the image was not deleted; answer yes, or add --yes")
+		}
+		return deleteImage(cmd, api, image)
+	}), "")
 }
 
 // ownImage returns the caller's image with an ID or a name.
-func (c *awsClient) ownImage(ctx context.Context, name string) (*gen.Image, error) {
-	all, err := c.images(ctx, &gen.DescribeImagesRequest{Owners: []string{"self"}, IncludeDisabled: new(true)})
+func ownImage(ctx context.Context, c *cli.API, name string) (*gen.Image, error) {
+	all, err := c.Images(ctx, &gen.DescribeImagesRequest{Owners: []string{"self"}, IncludeDisabled: new(true)})
 	if err != nil {
 		return nil, err
 	}
@@ -64,19 +56,19 @@ func (c *awsClient) ownImage(ctx context.Context, name string) (*gen.Image, erro
 }
 
 // deleteImage deregisters an image with its snapshots, and reports the snapshots that remain.
-func (c *awsClient) deleteImage(cmd *cobra.Command, image *gen.Image) error {
+func deleteImage(cmd *cobra.Command, c *cli.API, image *gen.Image) error {
 	request := &gen.DeregisterImageRequest{ImageId: image.ImageId, DeleteAssociatedSnapshots: new(true)}
 	out, err := client.Do(cmd.Context(), c.Client, request)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "deleted %s (%s)\n", *image.Name, *image.ImageId)
+	cli.Printf(cmd, "deleted %s (%s)\n", *image.Name, *image.ImageId)
 	var failed error
 	for _, s := range out.DeleteSnapshotResults {
 		switch id, result := *s.SnapshotId, *s.ReturnCode; result {
 		case "success":
 		case "skipped":
-			fmt.Fprintf(cmd.ErrOrStderr(), "kept snapshot %s, because another image or a backup uses it\n", id)
+			cmd.PrintErrf("kept snapshot %s, because another image or a backup uses it\n", id)
 		default:
 			failed = errors.Join(failed, fmt.Errorf("snapshot %s was not deleted (%s): "+
 				"it is locked, or you lack the permission", id, result))

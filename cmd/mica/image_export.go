@@ -20,61 +20,60 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
 	"github.com/micacloud/mica/imagestore"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 )
 
 // exportEndings are the formats that a file's name says.
-var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow2, ".raw": imagestore.FormatRaw, ".img": imagestore.FormatRaw, ".vmdk": imagestore.FormatVMDK, ".vhd": imagestore.FormatVHD, ".ova": imagestore.FormatOVA}
+var exportEndings = map[string]imagestore.Format{".qcow2": imagestore.FormatQcow2, ".raw": imagestore.FormatRaw,
+	".img": imagestore.FormatRaw, ".vmdk": imagestore.FormatVMDK, ".vhd": imagestore.FormatVHD,
+	".ova": imagestore.FormatOVA}
 
 func imageExportCommand() *cobra.Command {
 	var format string
-	c := &cobra.Command{
-		Use: "export AMI FILE", Short: "Download an AMI's disk to a local file through the API", Args: cobra.ExactArgs(2),
+	c := cli.OnAPI(&cobra.Command{
+		Use: "export AMI FILE", Short: "Download an AMI's disk to a local file through the API",
+		Args: cobra.ExactArgs(2),
 		Long: "Download an AMI's disk with the EBS direct APIs. The command uses an account's access key, so it works from\n" +
 			"any machine. The file extension selects the format: .qcow2, .raw, .img, .vmdk, .vhd or .ova. All formats\n" +
 			"except raw require qemu-img on this machine.",
 		Example: "  mica image export ami-0123456789abcdef0 web.qcow2",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			as := cmp.Or(imagestore.Format(format), exportEndings[strings.ToLower(filepath.Ext(args[1]))])
-			if !slices.Contains(slices.Collect(maps.Values(exportEndings)), as) {
-				return fmt.Errorf("%s: cannot tell the format from the file name; use the extension .qcow2, .raw, .vmdk, .vhd or "+
-					".ova, or specify --format", args[1])
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		as := cmp.Or(imagestore.Format(format), exportEndings[strings.ToLower(filepath.Ext(args[1]))])
+		if !slices.Contains(slices.Collect(maps.Values(exportEndings)), as) {
+			return fmt.Errorf("%s: cannot tell the format from the file name; use the extension .qcow2, .raw, .vmdk, "+
+				".vhd or .ova, or specify --format", args[1])
+		}
+		found, err := api.Images(cmd.Context(), &gen.DescribeImagesRequest{ImageIds: args[:1]})
+		if err != nil {
+			return err
+		}
+		snapshot := ""
+		for _, image := range found {
+			for _, m := range image.BlockDeviceMappings {
+				snapshot = cmp.Or(snapshot, snapshotOf(m))
 			}
-			api, err := newAWSClient(cmd)
-			if err != nil {
-				return err
-			}
-			found, err := api.images(cmd.Context(), &gen.DescribeImagesRequest{ImageIds: args[:1]})
-			if err != nil {
-				return err
-			}
-			snapshot := ""
-			for _, image := range found {
-				for _, m := range image.BlockDeviceMappings {
-					snapshot = cmp.Or(snapshot, snapshotOf(m))
-				}
-			}
-			if snapshot == "" {
-				return fmt.Errorf("the image %s has no snapshot", args[0])
-			}
-			part := args[1] + ".part"
-			defer os.Remove(part)
-			if err := api.fetchSnapshot(cmd.Context(), snapshot, part); err != nil {
-				return err
-			}
-			if as == imagestore.FormatRaw {
-				return os.Rename(part, args[1])
-			}
-			return convertFile(cmd.Context(), part, args[1], as)
-		},
-	}
-	clientFlags(c)
-	c.Flags().StringVar(&format, "format", "", "output `format`: qcow2, raw, vmdk, vhd or ova (default: from the file extension)")
+		}
+		if snapshot == "" {
+			return fmt.Errorf("the image %s has no snapshot", args[0])
+		}
+		part := args[1] + ".part"
+		defer os.Remove(part)
+		if err := fetchSnapshot(cmd.Context(), api, snapshot, part); err != nil {
+			return err
+		}
+		if as == imagestore.FormatRaw {
+			return os.Rename(part, args[1])
+		}
+		return convertFile(cmd.Context(), part, args[1], as)
+	})
+	c.Flags().StringVar(&format, "format", "",
+		"output `format`: qcow2, raw, vmdk, vhd or ova (default: from the file extension)")
 	return c
 }
 
 // fetchSnapshot writes a snapshot into a raw file that has holes where it is empty.
-func (c *awsClient) fetchSnapshot(ctx context.Context, id, path string) error {
+func fetchSnapshot(ctx context.Context, c *cli.API, id, path string) error {
 	out, err := os.Create(path)
 	if err != nil {
 		return err
@@ -115,7 +114,7 @@ func (c *awsClient) fetchSnapshot(ctx context.Context, id, path string) error {
 
 // convertFile writes a raw disk as another format.
 func convertFile(ctx context.Context, raw, path string, as imagestore.Format) error {
-	dir, err := os.MkdirTemp(buildDir(), "mica-image-")
+	dir, err := workDir()
 	if err != nil {
 		return err
 	}

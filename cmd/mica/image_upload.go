@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -13,8 +14,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,6 +23,7 @@ import (
 	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/ebs"
+	"github.com/micacloud/mica/controlplane/compute/lifecycle"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/imagestore"
@@ -29,6 +31,7 @@ import (
 	"github.com/micacloud/mica/internal/base/atomicfile"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/guest/cpuarch"
 )
@@ -41,68 +44,64 @@ const (
 
 func imageUploadCommand() *cobra.Command {
 	var name, description, architecture, mode, format, user, platform string
-	c := &cobra.Command{
+	c := cli.OnAPI(&cobra.Command{
 		Use: "upload FILE", Short: "Upload a local disk image as an AMI through the API", Args: cobra.ExactArgs(1),
 		Long: "Validate a disk image as `mica image import` does, upload it with the EBS direct APIs, and register it as an\n" +
 			"AMI. The command uses an account's access key, so it works from any machine. It requires qemu-img on this\n" +
 			"machine.\n\n" +
 			"If the upload is interrupted, run the same command again to resume it.",
 		Example: "  mica image upload disk.vmdk --name web --profile research",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			api, err := newAWSClient(cmd)
-			if err != nil {
-				return err
-			}
-			if name == "" {
-				name = nameOfFile(args[0])
-			}
-			if user != "" && !publisher.ValidUser(user) {
-				return fmt.Errorf("invalid --user %q: "+
-					"a login user has up to 32 letters, digits, dots, dashes and underscores", user)
-			}
-			u := &imageUpload{api: api, say: cmd.ErrOrStderr(), name: name}
-			disk, raw, done, err := openDisk(cmd.Context(), args[0], imagestore.Format(format))
-			if err != nil {
-				return err
-			}
-			defer done()
-			if architecture == "" {
-				architecture = cmp.Or(api.onlyArch(cmd.Context()), string(cpuarch.Native()))
-			}
-			if architecture == string(cpuarch.ARM64) {
-				disk.Appliance = nil // arm64 has neither Windows nor compatible hardware
-			}
-			request := machineRequest(user, platform, disk.Appliance, mode != "")
-			if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
-				mode = disk.BootMode
-			}
-			if err := u.send(cmd.Context(), disk, raw); err != nil {
-				return err
-			}
-			mappings, resumeFiles, err := u.sendData(cmd.Context(), disk)
-			if err != nil {
-				return err
-			}
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		name = cmp.Or(name, nameOfFile(args[0]))
+		if user != "" && !publisher.ValidUser(user) {
+			return fmt.Errorf("invalid --user %q: "+
+				"a login user has up to 32 letters, digits, dots, dashes and underscores", user)
+		}
 
-			request.Name, request.Description = &name, ptr.NonZero(description)
-			request.Architecture, request.BootMode = &architecture, ptr.NonZero(mode)
-			request.BlockDeviceMappings = slices.Insert(mappings, 0, uploadedMapping(disk, raw.Size, u.Snapshot))
-			made, err := client.Do(cmd.Context(), api.Client, request)
-			if err != nil {
-				return fmt.Errorf("the disk was uploaded to snapshot %s, but registering the AMI failed: %w", u.Snapshot, err)
-			}
-			for _, file := range append(resumeFiles, u.file) {
-				_ = os.Remove(file)
-			}
-			fmt.Fprintln(cmd.OutOrStdout(), *made.ImageId)
-			return nil
-		},
-	}
-	clientFlags(c)
+		u := &imageUpload{api: api, say: cmd.ErrOrStderr(), name: name}
+		disk, raw, done, err := openDisk(cmd.Context(), args[0], imagestore.Format(format))
+		if err != nil {
+			return err
+		}
+		defer done()
+
+		if architecture == "" {
+			architecture = cmp.Or(onlyArch(cmd.Context(), api), string(cpuarch.Native()))
+		}
+		if architecture == string(cpuarch.ARM64) {
+			disk.Appliance = nil // arm64 has neither Windows nor compatible hardware
+		}
+		request := machineRequest(user, platform, disk.Appliance, mode != "")
+		if mode == "" && architecture != string(cpuarch.ARM64) { // arm64 has only UEFI, whatever the disk looks like
+			mode = disk.BootMode
+		}
+		if err := u.send(cmd.Context(), disk, raw); err != nil {
+			return err
+		}
+		mappings, resumeFiles, err := u.sendData(cmd.Context(), disk)
+		if err != nil {
+			return err
+		}
+
+		request.Name, request.Description = &name, ptr.NonZero(description)
+		request.Architecture, request.BootMode = &architecture, ptr.NonZero(mode)
+		request.BlockDeviceMappings = slices.Insert(mappings, 0, uploadedMapping(disk, raw.Size, u.Snapshot))
+		made, err := client.Do(cmd.Context(), api.Client, request)
+		if err != nil {
+			return fmt.Errorf("the disk was uploaded to snapshot %s, but registering the AMI failed: %w",
+				u.Snapshot, err)
+		}
+		for _, file := range append(resumeFiles, u.file) {
+			_ = os.Remove(file)
+		}
+		cli.Println(cmd, *made.ImageId)
+		return nil
+	})
 	c.Flags().StringVar(&name, "name", "", "`name` of the AMI (default: derived from the file name)")
 	c.Flags().StringVar(&description, "description", "", "description of the AMI")
 	archFlag(c, &architecture)
-	c.Flags().StringVar(&mode, "boot-mode", "", "boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
+	c.Flags().StringVar(&mode, "boot-mode", "",
+		"boot `mode`: legacy-bios, uefi or uefi-preferred (default: detected from the disk)")
 	c.Flags().StringVar(&format, "format", "", "expected disk `format` (default: detected)")
 	platformFlag(c, &platform)
 	c.Flags().StringVar(&user, "user", "", userHelp)
@@ -119,8 +118,10 @@ func uploadedMapping(disk *imagestore.Disk, size int64, snapshot string) *gen.Bl
 }
 
 // openDisk checks a disk in a file as an import does, and returns its content too.
-func openDisk(ctx context.Context, path string, format imagestore.Format) (disk *imagestore.Disk, raw *imagestore.Exported, done func(), err error) {
-	dir, err := os.MkdirTemp(buildDir(), "mica-image-")
+func openDisk(
+	ctx context.Context, path string, format imagestore.Format,
+) (disk *imagestore.Disk, raw *imagestore.Exported, done func(), err error) {
+	dir, err := workDir()
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -139,19 +140,21 @@ func openDisk(ctx context.Context, path string, format imagestore.Format) (disk 
 		return nil, nil, nil, err
 	}
 	defer file.Close()
-	if disk, err = images.Examine(ctx, file, imagestore.Options{Format: format, Bootable: true, AllDisks: true}); err != nil {
+	if disk, err = images.Examine(ctx, file,
+		imagestore.Options{Format: format, Bootable: true, AllDisks: true}); err != nil {
 		return nil, nil, nil, fmt.Errorf("%s: %w", path, err)
 	}
 	raw, err = disk.Raw(ctx)
 	return disk, raw, func() { disk.Close(); _ = raw.Close(); _ = images.Close(); clean() }, err
 }
 
-// imageUpload is a disk on its way into a snapshot. What is exported is kept in a file, so that it goes on after a break.
+// imageUpload is a disk on its way into a snapshot. What is exported is kept in a file, so that it goes on after a
+// break.
 type imageUpload struct {
 	Snapshot string
 	Next     int64 // all blocks before this one were sent
 
-	api  *awsClient
+	api  *cli.API
 	say  io.Writer
 	name string
 	file string
@@ -163,7 +166,7 @@ func (u *imageUpload) send(ctx context.Context, disk *imagestore.Disk, raw *imag
 	if err != nil {
 		return err
 	}
-	of := sha256.Sum256([]byte(u.api.endpoint + " " + u.api.Region + " " + u.api.keys.AccessKey + " " + disk.Source))
+	of := sha256.Sum256([]byte(u.api.Endpoint + " " + u.api.Region + " " + u.api.Keys.AccessKey + " " + disk.Source))
 	u.file = filepath.Join(cache, "mica", "uploads", hex.EncodeToString(of[:])+".json")
 	if b, err := os.ReadFile(u.file); err == nil && json.Unmarshal(b, u) == nil && u.Snapshot != "" {
 		state, err := u.state(ctx)
@@ -243,25 +246,22 @@ func (u *imageUpload) save() error {
 	return atomicfile.Write(u.file, b, 0o600)
 }
 
-// blocks sends all blocks that have something and were not sent before. It returns how many have something, and the checksum
-// of their checksums.
+// blocks sends all blocks that have something and were not sent before. It returns how many have something, and the
+// checksum of their checksums.
 func (u *imageUpload) blocks(ctx context.Context, raw *imagestore.Exported) (count int64, sum string, err error) {
 	all, told := sha256.New(), time.Now()
 	for first := int64(0); first*blockSize < raw.Size; first += atOnce {
 		var sums [atOnce][]byte
-		var failed atomic.Pointer[error]
+		var errs [atOnce]error
 		var wg sync.WaitGroup
 		for n := range int64(atOnce) {
-			wg.Go(func() {
-				if err := u.block(ctx, raw, first+n, &sums[n]); err != nil {
-					failed.Store(&err)
-				}
-			})
+			wg.Go(func() { errs[n] = u.block(ctx, raw, first+n, &sums[n]) })
 		}
 		wg.Wait()
-		if err := failed.Load(); err != nil {
-			return 0, "", *err
+		if err := cmp.Or(errs[:]...); err != nil {
+			return 0, "", err
 		}
+
 		for _, s := range sums {
 			if s != nil {
 				count++
@@ -288,7 +288,7 @@ func (u *imageUpload) block(ctx context.Context, raw *imagestore.Exported, index
 	b := make([]byte, blockSize)
 	if n, err := raw.ReadAt(b, index*blockSize); err != nil && !errors.Is(err, io.EOF) {
 		return err
-	} else if n == 0 || isZero(b) {
+	} else if n == 0 || bytes.Count(b, []byte{0}) == len(b) {
 		return nil
 	}
 	s := sha256.Sum256(b)
@@ -302,11 +302,48 @@ func (u *imageUpload) block(ctx context.Context, raw *imagestore.Exported, index
 	})
 }
 
-func isZero(b []byte) bool {
-	for _, x := range b {
-		if x != 0 {
-			return false
+// sendData uploads the disks after an OVA's root. It returns their mappings for RegisterImage, and the files from
+// which an interrupted upload resumes.
+func (u *imageUpload) sendData(
+	ctx context.Context, root *imagestore.Disk,
+) (mappings []*gen.BlockDeviceMapping, files []string, err error) {
+	for n, disk := range root.Data {
+		fmt.Fprintf(u.say, "uploading disk %d of %d\n", n+2, len(root.Data)+1)
+		raw, err := disk.Raw(ctx)
+		if err != nil {
+			return nil, nil, err
 		}
+		disk.Source = root.Source + " " + strconv.Itoa(n+1) // names the file to resume from
+		data := &imageUpload{api: u.api, say: u.say, name: u.name}
+		if err := errors.Join(data.send(ctx, disk, raw), raw.Close()); err != nil {
+			return nil, nil, err
+		}
+		mappings = append(mappings, &gen.BlockDeviceMapping{
+			DeviceName: new(lifecycle.DataDevice("/dev/xvda", n+1)),
+			Ebs:        &gen.EbsBlockDevice{SnapshotId: &data.Snapshot, DeleteOnTermination: new(true)},
+		})
+		files = append(files, data.file)
 	}
-	return true
+	return mappings, files, nil
+}
+
+// machineRequest begins a request with the login user, the platform, and what an OVA says about its machine. a may be
+// nil. RegisterImage cannot enable Secure Boot by itself.
+func machineRequest(user, platform string, a *imagestore.Appliance, ownBootMode bool) *gen.RegisterImageRequest {
+	tags := map[string]string{model.TagLoginUser: user}
+	switch {
+	case platform == model.PlatformWindows, platform == "" && a != nil && a.Windows:
+		tags[model.TagPlatform] = model.PlatformWindows
+	case a != nil && !a.Virtio:
+		tags[model.TagHardware] = model.HardwareCompatible
+	}
+
+	request := &gen.RegisterImageRequest{
+		VirtualizationType: new("hvm"), EnaSupport: new(true), RootDeviceName: new("/dev/xvda"),
+		TagSpecifications: client.TagSpecs("image", tags),
+	}
+	if a != nil && a.TPM && !ownBootMode {
+		request.TpmSupport = new("v2.0")
+	}
+	return request
 }

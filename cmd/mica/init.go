@@ -14,15 +14,14 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
-// packageConfig is the file that the package's service reads.
-const packageConfig = "/etc/mica/mica.yaml"
-
 // initSettings are the settings that `mica init` accepts as flags, besides data-dir.
 var initSettings = []string{
-	"listen", "server-name", "tls-cert", "tls-key", "tls-ca", "acme-name", "acme-directory", "acme-email", "acme-ca", "acme-accept-terms",
+	"listen", "server-name", "tls-cert", "tls-key", "tls-ca", "acme-name", "acme-directory", "acme-email", "acme-ca",
+	"acme-accept-terms",
 	"public-url", "trusted-proxy", "public-pool", "public-pool-on-lan", "cluster-listen",
 }
 
@@ -72,7 +71,7 @@ func runInit(cmd *cobra.Command) error {
 		return s.joinCloud()
 	}
 	given := flagSettings(cmd.Flags())
-	unattended, _ := cmd.Flags().GetBool("yes")
+	unattended := cli.Bool(cmd, "yes")
 	if len(given) > 0 || unattended {
 		err = s.apply(given)
 	}
@@ -92,7 +91,7 @@ func runInit(cmd *cobra.Command) error {
 }
 
 func newSetup(cmd *cobra.Command) (*setup, error) {
-	given, _ := cmd.Flags().GetString("config")
+	given := cli.String(cmd, "config")
 	path, err := filepath.Abs(cmp.Or(given, packageConfig))
 	if err != nil {
 		return nil, err
@@ -113,7 +112,8 @@ func newSetup(cmd *cobra.Command) (*setup, error) {
 func flagSettings(flags *pflag.FlagSet) map[string]any {
 	values := map[string]any{}
 	flags.Visit(func(f *pflag.Flag) {
-		if !slices.Contains(initSettings, f.Name) && !slices.Contains([]string{"data-dir", "run-dir", "name-prefix"}, f.Name) {
+		if !slices.Contains(initSettings, f.Name) &&
+			!slices.Contains([]string{"data-dir", "run-dir", "name-prefix"}, f.Name) {
 			return
 		}
 		switch list, isList := f.Value.(pflag.SliceValue); {
@@ -144,9 +144,11 @@ func (s *setup) apply(values map[string]any) error {
 		return err
 	}
 	if s.before.HasCloud() && (cfg.DataDir != absolutePath(s.before.DataDir) || cfg.PublicPool != s.before.PublicPool) {
-		return errors.New("this host already has a cloud in " + s.before.DataDir + ", so data-dir and public-pool cannot change")
+		return errors.New("this host already has a cloud in " + s.before.DataDir +
+			", so data-dir and public-pool cannot change")
 	}
-	if s.before.HasCloud() && s.before.ClusterListen == "" && cfg.ClusterListen != "" { // a plain restart would lower the MTU of running guests' links
+	// A plain restart would lower the MTU of running guests' links.
+	if s.before.HasCloud() && s.before.ClusterListen == "" && cfg.ClusterListen != "" {
 		return errors.New("this host already has a cloud; to open its cluster port without disturbing instances, " +
 			"run: mica token create --role agent --cluster-listen ADDRESS")
 	}
@@ -178,5 +180,5 @@ func (s *setup) save() error {
 }
 
 func (s *setup) say(format string, args ...any) {
-	fmt.Fprintf(s.cmd.OutOrStdout(), format+"\n", args...)
+	cli.Printf(s.cmd, format+"\n", args...)
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/crypto/join"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 	"github.com/micacloud/mica/internal/daemon"
@@ -53,29 +54,24 @@ func (s *setup) interview() error {
 
 // ask returns the trimmed answer, or the default for an empty line.
 func (s *setup) ask(question, fallback string) (string, error) {
-	fmt.Fprintf(s.cmd.OutOrStdout(), "%s%s ", question, strings.TrimSuffix(" ["+fallback+"]", " []"))
-	lines := make(chan string, 1)
-	go func() { // a read cannot be interrupted, but Ctrl-C must end the command
-		line, _ := s.answers.ReadString('\n')
-		lines <- line
-	}()
-	select {
-	case <-s.cmd.Context().Done():
+	cli.Printf(s.cmd, "%s%s ", question, strings.TrimSuffix(" ["+fallback+"]", " []"))
+	line, err := cli.Interruptible(s.cmd, func() (string, error) { return s.answers.ReadString('\n') })
+	if err != nil && s.cmd.Context().Err() != nil {
 		return "", errors.New("interrupted")
-	case line := <-lines:
-		answer := strings.TrimSpace(pasted.Text([]byte(line)))
-		if !s.terminal || line == "" {
-			s.say("%s", answer)
-		}
-		if line == "" {
-			return "", errNoAnswer
-		}
-		return cmp.Or(answer, fallback), nil
 	}
+
+	answer := strings.TrimSpace(pasted.Text([]byte(line)))
+	if !s.terminal || line == "" {
+		s.say("%s", answer)
+	}
+	if line == "" {
+		return "", errNoAnswer
+	}
+	return cmp.Or(answer, fallback), nil
 }
 
 func (s *setup) askYesNo(question string, fallback bool) (bool, error) {
-	answer, err := s.ask(question+" (yes/no)", map[bool]string{true: "yes", false: "no"}[fallback])
+	answer, err := s.ask(question+" (yes/no)", cli.Either(fallback, "yes", "no"))
 	switch answer = strings.ToLower(answer); {
 	case err != nil || answer == "no" || answer == "n":
 		return false, err
@@ -92,7 +88,7 @@ func (s *setup) askReach(values map[string]any) error {
 	headless := os.Getenv("SSH_CONNECTION") != "" && !s.cfg.HasCloud() && s.cfg.PublicURL == ""
 	remote, err := s.askYesNo("Should other machines reach the API and the web console?", s.isRemote() || headless)
 	if _, port, _ := net.SplitHostPort(s.cfg.Listen); remote != s.isRemote() {
-		values["listen"] = net.JoinHostPort(map[bool]string{true: "0.0.0.0", false: "127.0.0.1"}[remote], cmp.Or(port, "8443"))
+		values["listen"] = net.JoinHostPort(cli.Either(remote, "0.0.0.0", "127.0.0.1"), cmp.Or(port, "8443"))
 	}
 	return err
 }
@@ -108,8 +104,11 @@ func (s *setup) askName(values map[string]any) error {
 	answer, err := s.ask("Which name or address do they use for this host?", fallback)
 	names := strings.FieldsFunc(answer, func(r rune) bool { return r == ',' || r == ' ' })
 	for _, name := range names {
-		if net.ParseIP(name) == nil && strings.ContainsFunc(name, func(r rune) bool { return r > '~' || strings.ContainsRune(`:/@"'#?`, r) }) {
-			return fmt.Errorf("%q: enter only a host name or an IP address, such as cloud.example.org, without https:// or a port", name)
+		if net.ParseIP(name) == nil && strings.ContainsFunc(name, func(r rune) bool {
+			return r > '~' || strings.ContainsRune(`:/@"'#?`, r)
+		}) {
+			return fmt.Errorf("%q: enter only a host name or an IP address, such as cloud.example.org, "+
+				"without https:// or a port", name)
 		}
 	}
 	if !slices.Equal(names, s.cfg.ServerName) {
@@ -128,7 +127,8 @@ func (s *setup) askCertificate(values map[string]any) error {
 	} else if len(s.cfg.ACMEName) > 0 {
 		current = "acme"
 	}
-	s.say("The certificate can come from Mica's own CA (mica), from your files (files), or from a CA such as Let's Encrypt (acme).")
+	s.say("The certificate can come from Mica's own CA (mica), from your files (files), " +
+		"or from a CA such as Let's Encrypt (acme).")
 	kind, err := s.ask("Which certificate?", current)
 	if kind = strings.ToLower(kind); err != nil || kind == current && kind == "mica" {
 		return err
@@ -158,7 +158,9 @@ func (s *setup) askCertificate(values map[string]any) error {
 }
 
 func (s *setup) askACME(values map[string]any) (err error) {
-	names := slices.DeleteFunc(slices.Clone(s.cfg.ServerName), func(n string) bool { return net.ParseIP(n) != nil || !strings.Contains(n, ".") })
+	names := slices.DeleteFunc(slices.Clone(s.cfg.ServerName), func(n string) bool {
+		return net.ParseIP(n) != nil || !strings.Contains(n, ".")
+	})
 	if len(names) == 0 && len(s.cfg.ACMEName) == 0 {
 		return errors.New("ACME requires a full DNS name for this host, such as cloud.example.org")
 	}
@@ -172,7 +174,8 @@ func (s *setup) askACME(values map[string]any) (err error) {
 	if values["acme-email"], err = s.ask("Email address for the CA (optional):", s.cfg.ACMEEmail); err != nil {
 		return err
 	}
-	agreed, err := s.askYesNo("Do you agree to this CA's terms of service?", s.cfg.ACMEAcceptTerms && directory == s.cfg.ACMEDirectory)
+	agreed, err := s.askYesNo("Do you agree to this CA's terms of service?", s.cfg.ACMEAcceptTerms &&
+		directory == s.cfg.ACMEDirectory)
 	if values["acme-accept-terms"] = agreed; err != nil || !agreed {
 		return cmp.Or(err, errors.New("the CA issues certificates only if you agree to its terms of service"))
 	}
@@ -180,7 +183,8 @@ func (s *setup) askACME(values map[string]any) (err error) {
 	if port == "443" {
 		return nil
 	}
-	move, err := s.askYesNo("The CA connects to port 443. Listen on that port? Otherwise you must forward it to port "+port+".", true)
+	move, err := s.askYesNo("The CA connects to port 443. Listen on that port? Otherwise you must forward it to port "+
+		port+".", true)
 	if move {
 		values["listen"] = net.JoinHostPort(host, "443")
 	}
@@ -243,7 +247,8 @@ func (s *setup) askDataDir(values map[string]any) error {
 	return err
 }
 
-// askMoreHosts is only for a new cloud. A running cloud opens its port with `mica token create`, which protects running guests.
+// askMoreHosts is only for a new cloud. A running cloud opens its port with `mica token create`, which protects running
+// guests.
 func (s *setup) askMoreHosts(values map[string]any) error {
 	main, ok := s.cfg.MainAddress()
 	if !ok || s.cfg.HasCloud() || s.cfg.ClusterListen != "" {

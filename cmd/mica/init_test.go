@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/spf13/cobra"
+
 	"github.com/micacloud/mica/internal/crypto/pki"
 	"github.com/micacloud/mica/internal/daemon"
 	"github.com/micacloud/mica/internal/test/testkit"
@@ -55,8 +57,10 @@ func TestInitKeepsTheRestOfTheFile(t *testing.T) {
 	h := newInitHost(t, "# Mine.\r\ndata-dir: DIR/data # the big disk\r\nserver-name:\r\n  - old.example\r\n\r\n"+
 		"# Zones.\r\nzones: a,b\r\n# listen: example\r\n")
 	h.write("my cert.pem", string(testkit.Certificate(t, "cloud.example.org")))
-	out, err := h.init("\ufeffY\r\n cloud.example.org, 10.0.0.1 \r\nfiles\r\nDIR/my cert.pem\r\n\r\n\r\nDIR/new #1\r\nno\r\n")
-	want := "# Mine.\r\ndata-dir: \"DIR/new #1\" # the big disk\r\nserver-name: [cloud.example.org, 10.0.0.1]\r\n\r\n# Zones.\r\nzones: a,b\r\n" +
+	out, err := h.init("\ufeffY\r\n cloud.example.org, " +
+		"10.0.0.1 \r\nfiles\r\nDIR/my cert.pem\r\n\r\n\r\nDIR/new #1\r\nno\r\n")
+	want := "# Mine.\r\ndata-dir: \"DIR/new #1\" # the big disk\r\nserver-name: [cloud.example.org, " +
+		"10.0.0.1]\r\n\r\n# Zones.\r\nzones: a,b\r\n" +
 		"# listen: example\r\nlisten: 0.0.0.0:8443\r\ntls-cert: \"DIR/my cert.pem\"\r\ntls-key: \"\"\r\n"
 	if got := h.read("mica.yaml"); err != nil || got != want || !strings.Contains(out, "mica up --config") {
 		t.Fatalf("%v\n%s\ngot  %q\nwant %q", err, out, got, want)
@@ -67,7 +71,9 @@ func TestInitKeepsTheRestOfTheFile(t *testing.T) {
 	if out, err := h.init("\n\nacme\nhttps://ca.example/dir\nme@example.org\nyes\n\n\n\n\n"); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	for _, line := range []string{"listen: 0.0.0.0:443", "acme-name: [cloud.example.org]", "acme-accept-terms: true", `tls-cert: ""`} {
+	for _, line := range []string{
+		"listen: 0.0.0.0:443", "acme-name: [cloud.example.org]", "acme-accept-terms: true", `tls-cert: ""`,
+	} {
 		if got := h.read("mica.yaml"); !strings.Contains(got, line+"\r\n") {
 			t.Errorf("no %s in\n%s", line, got)
 		}
@@ -86,7 +92,8 @@ func TestInitWritesNothingAfterABadAnswer(t *testing.T) {
 		"no\n127.0.0.0/24\n":               "own address",
 	} {
 		h := newInitHost(t, settings)
-		if _, err := h.init(answers); err == nil || !strings.Contains(err.Error(), want) || h.read("mica.yaml") != settings {
+		if _, err := h.init(answers); err == nil || !strings.Contains(err.Error(), want) ||
+			h.read("mica.yaml") != settings {
 			t.Errorf("%q: got %v, want %q; the file is %q", answers, err, want, h.read("mica.yaml"))
 		}
 	}
@@ -94,20 +101,24 @@ func TestInitWritesNothingAfterABadAnswer(t *testing.T) {
 
 func TestInitWithFlags(t *testing.T) {
 	h := newInitHost(t, "data-dir: DIR/data\n")
-	if _, err := h.init("", "--yes", "--public-url", "https://a.example/mica"); err == nil || !strings.Contains(err.Error(), "without a path") {
+	if _, err := h.init("", "--yes", "--public-url", "https://a.example/mica"); err == nil ||
+		!strings.Contains(err.Error(), "without a path") {
 		t.Errorf("a URL with a path: %v", err)
 	}
 	_, err := h.init("", "--yes", "--public-url", "https://a.example", "--trusted-proxy", "127.0.0.1,::1")
-	if got := h.read("mica.yaml"); err != nil || got != "data-dir: DIR/data\npublic-url: https://a.example\ntrusted-proxy: [127.0.0.1, \"::1\"]\n" {
+	if got := h.read("mica.yaml"); err != nil ||
+		got != "data-dir: DIR/data\npublic-url: https://a.example\ntrusted-proxy: [127.0.0.1, \"::1\"]\n" {
 		t.Errorf("%v\n%s", err, got)
 	}
 	if err := os.MkdirAll(filepath.Join(h.dir, "data", "raft"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := h.init("", "--yes", "--data-dir", filepath.Join(h.dir, "other")); err == nil || !strings.Contains(err.Error(), "cannot change") {
+	if _, err := h.init("", "--yes", "--data-dir", filepath.Join(h.dir, "other")); err == nil ||
+		!strings.Contains(err.Error(), "cannot change") {
 		t.Errorf("moving a cloud's data directory: %v", err)
 	}
-	if _, err := h.init("", "--yes", "--cluster-listen", "127.0.0.1:7443"); err == nil || !strings.Contains(err.Error(), "mica token create") {
+	if _, err := h.init("", "--yes", "--cluster-listen", "127.0.0.1:7443"); err == nil ||
+		!strings.Contains(err.Error(), "mica token create") {
 		t.Errorf("opening a cloud's cluster port: %v", err)
 	}
 }
@@ -128,7 +139,8 @@ func TestInitKeepsOwnerAndMode(t *testing.T) {
 	}
 	_, err := h.init("", "--yes", "--listen", "127.0.0.1:2")
 	var stat syscall.Stat_t
-	if err := errors.Join(err, syscall.Stat(h.config, &stat)); err != nil || stat.Uid != 1234 || stat.Gid != 5678 || stat.Mode&0o777 != 0o640 {
+	if err := errors.Join(err, syscall.Stat(h.config, &stat)); err != nil || stat.Uid != 1234 || stat.Gid != 5678 ||
+		stat.Mode&0o777 != 0o640 {
 		t.Errorf("%v: owner %d:%d, mode %o", err, stat.Uid, stat.Gid, stat.Mode)
 	}
 }
@@ -141,7 +153,8 @@ func TestInitJoins(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	token, flags := pki.NewToken(ca.Digest()).String(), []string{"--start", "--unit-dir", h.dir, "--join", "https://127.0.0.1:7443", "--token"}
+	token, flags := pki.NewToken(ca.Digest()).String(),
+		[]string{"--start", "--unit-dir", h.dir, "--join", "https://127.0.0.1:7443", "--token"}
 	if _, err := h.init("", append(flags, token[:20])...); err == nil || h.read("calls") != "" {
 		t.Errorf("a truncated token: %v", err)
 	}
@@ -150,7 +163,8 @@ func TestInitJoins(t *testing.T) {
 	}
 	for file, want := range map[string]string{
 		"mica.yaml": "join: [https://127.0.0.1:7443]\ntoken: \"@DIR/join-token\"\n", "join-token": token,
-		"mica.service.d/agent.conf": ` agent --config "DIR/mica.yaml"`, "calls": "daemon-reload\nenable mica\nrestart mica\n",
+		"mica.service.d/agent.conf": ` agent --config "DIR/mica.yaml"`,
+		"calls":                     "daemon-reload\nenable mica\nrestart mica\n",
 	} {
 		if got := h.read(file); !strings.Contains(got, want) {
 			t.Errorf("%s is %q, want %q in it", file, got, want)
@@ -159,10 +173,65 @@ func TestInitJoins(t *testing.T) {
 }
 
 func TestLANRange(t *testing.T) {
-	own := []daemon.LocalAddress{{Address: netip.MustParseAddr("192.168.1.10"), Network: netip.MustParsePrefix("192.168.1.0/24")}}
-	for text, ok := range map[string]bool{"192.168.1.224/28": true, "192.168.1.0/24": false, "192.168.2.224/28": false, "192.168.1.224": false} {
+	own := []daemon.LocalAddress{{Address: netip.MustParseAddr("192.168.1.10"),
+		Network: netip.MustParsePrefix("192.168.1.0/24")}}
+	for text, ok := range map[string]bool{
+		"192.168.1.224/28": true, "192.168.1.0/24": false, "192.168.2.224/28": false, "192.168.1.224": false,
+	} {
 		if err := checkLANRange(text, own); (err == nil) != ok {
 			t.Errorf("%s: %v", text, err)
 		}
+	}
+}
+
+// TestOnlyAnUnusedServiceIsStarted: mica launch must not start a unit that the operator has changed or enabled.
+func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
+	unit, err := os.ReadFile("../../deploy/systemd/mica.service")
+	if err != nil {
+		t.Fatal(err)
+	}
+	fresh := string(unit) + "ActiveState=inactive\nUnitFileState=disabled\n"
+	if !isUnusedService(fresh) {
+		t.Error("the package's unit is not recognized")
+	}
+	for old, changed := range map[string]string{
+		"mica up": "mica agent", "=inactive": "=failed", "=disabled": "=enabled",
+	} {
+		if isUnusedService(strings.ReplaceAll(fresh, old, changed)) {
+			t.Errorf("a unit with %q would be started", changed)
+		}
+	}
+}
+
+func TestNoCloudIsStartedOnAClientOrAgent(t *testing.T) {
+	fresh, err := os.ReadFile("../../deploy/debian/mica.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for settings, want := range map[string]bool{
+		string(fresh): true, string(fresh) + "join: [server:8444]\n": false, "data-dir: /srv/mica": false,
+	} {
+		if settingsStartCloud([]byte(settings), "/var/lib/mica") != want {
+			t.Errorf("want %t for the settings %s", want, settings)
+		}
+	}
+	home := t.TempDir()
+	for _, name := range []string{
+		"SUDO_USER", "AWS_PROFILE", "AWS_ENDPOINT_URL", "AWS_ACCESS_KEY_ID", "AWS_CONFIG_FILE",
+		"AWS_SHARED_CREDENTIALS_FILE",
+	} {
+		t.Setenv(name, "")
+	}
+	t.Setenv("HOME", home)
+	if hasOtherCloud(new(cobra.Command)) {
+		t.Error("a new machine has another cloud")
+	}
+	t.Setenv("AWS_CONFIG_FILE", filepath.Join(home, "config"))
+	const profile = "[profile mica]\nendpoint_url = https://127.0.0.1:1\nca_bundle = missing.pem\n"
+	if err := os.WriteFile(filepath.Join(home, "config"), []byte(profile), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if !hasOtherCloud(new(cobra.Command)) {
+		t.Error("a damaged profile would start a cloud")
 	}
 }

@@ -14,18 +14,14 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
-	"strconv"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
-
-// defaultKeys are ssh's default identities of the types that EC2 supports, in order of preference.
-var defaultKeys = []string{"id_ed25519", rsaKeyFile}
 
 const rsaKeyFile = "id_rsa"
 
@@ -45,46 +41,45 @@ func (k *userKey) pairName() string {
 	return "mica-" + hex.EncodeToString(sum[:8])
 }
 
-// sudoUser returns the user who ran this command through sudo, or nil.
-func sudoUser() *user.User {
-	name := os.Getenv("SUDO_USER")
-	if os.Geteuid() != 0 || name == "" || name == "root" {
-		return nil
-	}
-	u, _ := user.Lookup(name) // a user who is not in /etc/passwd gets root's keys
-	return u
-}
-
 // sshDir returns the .ssh directory of the user who typed the command.
 func sshDir() (string, error) {
-	if u := sudoUser(); u != nil {
+	if u := cli.SudoUser(); u != nil {
 		return filepath.Join(u.HomeDir, ".ssh"), nil
 	}
 	home, err := os.UserHomeDir()
 	return filepath.Join(home, ".ssh"), err
 }
 
-// launchKey returns the key in a file. Without a file, it returns the user's default key, which it creates if necessary.
+// launchKey returns the key in a file. Without a file, it returns the user's default key, which it creates if
+// necessary.
 func launchKey(cmd *cobra.Command, file string) (*userKey, error) {
 	if file != "" {
 		return readKey(file)
 	}
+	// These are ssh's default identities of the types that EC2 supports.
+	return defaultKey(cmd, "You have no Ed25519 or RSA key for SSH", "id_ed25519", rsaKeyFile)
+}
+
+// defaultKey returns the first of some keys in the user's .ssh directory. If none exists, it creates the first and says
+// why.
+func defaultKey(cmd *cobra.Command, why string, names ...string) (*userKey, error) {
 	dir, err := sshDir()
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range defaultKeys {
+	for _, name := range names {
 		for _, file := range []string{name + ".pub", name} {
 			if key, err := readKey(filepath.Join(dir, file)); !errors.Is(err, fs.ErrNotExist) {
 				return key, err
 			}
 		}
 	}
-	file = filepath.Join(dir, defaultKeys[0])
-	if err := createKey(file, sudoUser()); err != nil {
+
+	file := filepath.Join(dir, names[0])
+	if err := createKey(file, cli.SudoUser()); err != nil {
 		return nil, fmt.Errorf("create an SSH key: %w", err)
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "You have no Ed25519 or RSA key for SSH, so %s was created, without a passphrase.\n", file)
+	cmd.PrintErrf("%s, so %s was created, without a passphrase.\n", why, file)
 	return readKey(file)
 }
 
@@ -108,27 +103,26 @@ func readKey(file string) (*userKey, error) {
 	if locked, ok := errors.AsType[*ssh.PassphraseMissingError](err); ok && locked.PublicKey != nil {
 		return &userKey{locked.PublicKey, file}, nil
 	}
-	return nil, fmt.Errorf("%s is not an SSH key in OpenSSH's format; pass a file such as ~/.ssh/id_ed25519.pub to --ssh-key", file)
+	return nil, fmt.Errorf("%s is not an SSH key in OpenSSH's format; "+
+		"pass a file such as ~/.ssh/id_ed25519.pub to --ssh-key", file)
 }
 
 // createKey writes a new key to file and file.pub. The files belong to owner, unless that is nil.
 func createKey(file string, owner *user.User) error {
-	uid, gid := -1, -1
-	if owner != nil {
-		uid, _ = strconv.Atoi(owner.Uid) // IDs are numbers on Linux
-		gid, _ = strconv.Atoi(owner.Gid)
-	}
 	err := os.Mkdir(filepath.Dir(file), 0o700)
-	if err == nil {
+	if err == nil && owner != nil {
+		uid, gid := cli.IDs(owner)
 		err = os.Lchown(filepath.Dir(file), uid, gid)
 	}
 	if err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}
 	// A symbolic link must not make root write into a directory of someone else.
-	if dir, err := os.Stat(filepath.Dir(file)); err == nil && owner != nil && int(dir.Sys().(*syscall.Stat_t).Uid) != uid {
-		return fmt.Errorf("%s does not belong to %s; change its owner, or pass --ssh-key", filepath.Dir(file), owner.Username)
+	if dir, err := os.Stat(filepath.Dir(file)); err == nil && owner != nil && !belongsTo(dir, owner) {
+		return fmt.Errorf("%s does not belong to %s; change its owner, or pass --ssh-key",
+			filepath.Dir(file), owner.Username)
 	}
+
 	var private crypto.PrivateKey
 	if filepath.Base(file) == rsaKeyFile {
 		private, err = rsa.GenerateKey(rand.Reader, 3072)
@@ -142,31 +136,18 @@ func createKey(file string, owner *user.User) error {
 	if err != nil {
 		return err
 	}
-	if err := writeNewFile(file, pem.EncodeToMemory(block), uid, gid); err != nil && !errors.Is(err, fs.ErrExist) {
+
+	if err := cli.WriteNewFile(file, pem.EncodeToMemory(block), owner); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}
 	key, err := readKey(file) // a concurrent launch may have been first
 	if err != nil {
 		return err
 	}
-	if err := writeNewFile(file+".pub", []byte(key.text()+"\n"), uid, gid); !errors.Is(err, fs.ErrExist) {
+	if err := cli.WriteNewFile(file+".pub", []byte(key.text()+"\n"), owner); !errors.Is(err, fs.ErrExist) {
 		return err
 	}
 	return nil
-}
-
-// writeNewFile creates a private file with all of its content at once. It never replaces a file.
-func writeNewFile(file string, data []byte, uid, gid int) error {
-	f, err := os.CreateTemp(filepath.Dir(file), ".mica-key-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	_, err = f.Write(data)
-	if err := errors.Join(err, f.Chown(uid, gid), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return os.Link(f.Name(), file)
 }
 
 // identityFor returns the file in the user's .ssh directory that has the key of a key pair from mica launch, or "".

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client/recipe"
 )
 
@@ -47,10 +49,13 @@ type launchSpec struct {
 }
 
 func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err error) {
-	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus, memoryMiB: f.cpus << 10, subnet: f.subnet}
+	s = launchSpec{name: strings.TrimSpace(name), arch: f.arch, instanceType: f.instanceType, cpus: f.cpus,
+		memoryMiB: f.cpus << 10, subnet: f.subnet}
 	switch {
-	case instanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") || strings.ContainsFunc(s.name, unicode.IsControl):
-		return s, fmt.Errorf("invalid name %q: it must not be an instance ID, begin with a dash or contain control characters", name)
+	case cli.InstanceID.MatchString(s.name) || strings.HasPrefix(s.name, "-") ||
+		strings.ContainsFunc(s.name, unicode.IsControl):
+		return s, fmt.Errorf("invalid name %q: it must not be an instance ID, "+
+			"begin with a dash or contain control characters", name)
 	case f.instanceType != "" && (cmd.Flags().Changed("cpus") || f.memory != ""):
 		return s, errors.New("--type sets the size, so it cannot be combined with --cpus or --memory")
 	case f.cpus < 1:
@@ -77,7 +82,7 @@ func (f *launchFlags) parse(cmd *cobra.Command, name string) (s launchSpec, err 
 		return s, fmt.Errorf("--open: %w", err)
 	}
 	if f.userData != "" {
-		if s.userData, err = readFileOrStdin(cmd, f.userData); err != nil {
+		if s.userData, err = cli.ReadInput(cmd, f.userData, math.MaxInt64); err != nil {
 			return s, fmt.Errorf("read the user data: %w", err)
 		}
 		s.userData = normalizeUserData(s.userData)

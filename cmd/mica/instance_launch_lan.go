@@ -12,6 +12,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/aws/apierr"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/recipe"
 )
@@ -67,7 +68,8 @@ func (l *launch) findLAN(ctx context.Context) error {
 	return fmt.Errorf("your account has no LAN named %q; its LANs are %s", l.lan.name, strings.Join(names, ", "))
 }
 
-// chooseLANSubnet finds or creates the subnet for the LAN interface, in the VPC and zone of the instance's other interface.
+// chooseLANSubnet finds or creates the subnet for the LAN interface, in the VPC and zone of the instance's other
+// interface.
 func (l *launch) chooseLANSubnet(ctx context.Context) (err error) {
 	if l.lan.name == "" {
 		return nil
@@ -84,11 +86,11 @@ func (l *launch) chooseLANSubnet(ctx context.Context) (err error) {
 }
 
 func (l *launch) tryLANSubnet(ctx context.Context) error {
-	vpc, err := l.api.findVPC(ctx, l.vpc, "name a subnet with --subnet")
+	vpc, err := l.api.FindVPC(ctx, l.vpc, "name a subnet with --subnet")
 	if err != nil {
 		return err
 	}
-	subnets, err := l.api.subnets(ctx, "vpc-id", *vpc.VpcId)
+	subnets, err := l.api.Subnets(ctx, "vpc-id", *vpc.VpcId)
 	if err != nil {
 		return err
 	}
@@ -109,7 +111,7 @@ func (l *launch) tryLANSubnet(ctx context.Context) error {
 		}
 	}
 
-	block, found := lastFreeBlock(blocksOf(vpc), used)
+	block, found := lastFreeBlock(cli.BlocksOf(vpc), used)
 	if !found {
 		return fmt.Errorf("%s has no free address range for another subnet; associate another CIDR block with it",
 			*vpc.VpcId)
@@ -124,13 +126,14 @@ func (l *launch) tryLANSubnet(ctx context.Context) error {
 
 	// Later launches use the subnet too, so it is kept if this launch fails.
 	if l.lan.subnet, err = recipe.CreateSubnet(ctx, l.api.Client, o, nil); err == nil {
-		fmt.Fprintf(l.cmd.ErrOrStderr(), "Created the subnet %s (%s) for instances on the LAN %s.\n",
+		l.cmd.PrintErrf("Created the subnet %s (%s) for instances on the LAN %s.\n",
 			o.Name, l.lan.subnet, l.lan.name)
 	}
 	return err
 }
 
-// lastFreeBlock returns the highest /24, or else /28, of a VPC that no subnet uses. Users tend to allocate from the low end.
+// lastFreeBlock returns the highest /24, or else /28, of a VPC that no subnet uses. Users tend to allocate from the low
+// end.
 func lastFreeBlock(blocks, used []netip.Prefix) (netip.Prefix, bool) {
 	for _, bits := range []int{24, 28} {
 		for _, block := range blocks {
@@ -179,6 +182,6 @@ func (l *launch) reportLAN(i *gen.Instance) {
 	}
 	fmt.Fprintln(out, "Security groups do not apply on the LAN, so all of the instance's ports are open there.")
 	if l.lan.only {
-		fmt.Fprintf(out, "Open its serial console with:\n  %s\n", commandLine(l.cmd, "mica", "console", l.name))
+		fmt.Fprintf(out, "Open its serial console with:\n  %s\n", cli.CommandLine(l.cmd, "mica", "console", l.name))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"net/url"
 	"os"
 	"os/user"
@@ -14,12 +15,13 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/internal/base/bounded/boundedtest"
 )
 
 func TestLaunchSizes(t *testing.T) {
 	for text, want := range map[string]int{
-		"6G": 6144, "6GiB": 6144, " 6 gb ": 6144, "6Gi": 6144, "1.5G": 1536, "512M": 512, "1T": 1 << 20, "2048": 0, "0G": 0, "-1G": 0, "G": 0, "6X": 0,
+		"6G": 6144, "6GiB": 6144, " 6 gb ": 6144, "6Gi": 6144, "1.5G": 1536, "512M": 512, "1T": 1 << 20, "2048": 0,
+		"0G": 0, "-1G": 0, "G": 0, "6X": 0,
 	} {
 		if got, err := parseMiB(text); got != want || (err != nil) != (want == 0) {
 			t.Errorf("memory %q: got %d, %v; want %d", text, got, err, want)
@@ -70,81 +72,24 @@ func TestSSHWaitsOnlyForABoot(t *testing.T) {
 	}
 }
 
-// TestOnlyAnUnusedServiceIsStarted: mica launch must not start a unit that the operator has changed or enabled.
-func TestOnlyAnUnusedServiceIsStarted(t *testing.T) {
-	unit, err := os.ReadFile("../../deploy/systemd/mica.service")
-	if err != nil {
-		t.Fatal(err)
-	}
-	fresh := string(unit) + "ActiveState=inactive\nUnitFileState=disabled\n"
-	if !isUnusedService(fresh) {
-		t.Error("the package's unit is not recognized")
-	}
-	for old, changed := range map[string]string{"mica up": "mica agent", "=inactive": "=failed", "=disabled": "=enabled"} {
-		if isUnusedService(strings.ReplaceAll(fresh, old, changed)) {
-			t.Errorf("a unit with %q would be started", changed)
-		}
-	}
-}
-
-func TestNoCloudIsStartedOnAClientOrAgent(t *testing.T) {
-	fresh, err := os.ReadFile("../../deploy/debian/mica.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for settings, want := range map[string]bool{string(fresh): true, string(fresh) + "join: [server:8444]\n": false, "data-dir: /srv/mica": false} {
-		if settingsStartCloud([]byte(settings), "/var/lib/mica") != want {
-			t.Errorf("want %t for the settings %s", want, settings)
-		}
-	}
-	home := t.TempDir()
-	for _, name := range []string{"SUDO_USER", "AWS_PROFILE", "AWS_ENDPOINT_URL", "AWS_ACCESS_KEY_ID", "AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE"} {
-		t.Setenv(name, "")
-	}
-	t.Setenv("HOME", home)
-	if hasOtherCloud(launchCommand()) {
-		t.Error("a new machine has another cloud")
-	}
-	if err := writeProfile(filepath.Join(home, ".aws"), "mica", adminapi.Access{Endpoint: "https://127.0.0.1:1", CABundle: "missing.pem"}); err != nil {
-		t.Fatal(err)
-	}
-	if !hasOtherCloud(launchCommand()) {
-		t.Error("a damaged profile would start a cloud")
-	}
-}
-
-func TestAWSEndpointsAreRecognized(t *testing.T) {
-	for host, want := range map[string]bool{
-		"ec2.amazonaws.com": true, "EC2-FIPS.us-east-1.amazonaws.com:443": true, "vpce-1.ec2.eu-west-1.vpce.amazonaws.com": true, "ec2.eu-west-1.api.aws": true,
-		"ec2-1-2-3-4.eu-west-1.compute.amazonaws.com": false, "ec2.example.org": false, "127.0.0.1:8443": false,
-	} {
-		if isAWS("https://"+host+"/") != want {
-			t.Errorf("%s: want %t", host, want)
-		}
-	}
-}
-
 func TestKeyIsCreatedOnlyInTheUsersDirectory(t *testing.T) {
 	other, link := t.TempDir(), filepath.Join(t.TempDir(), ".ssh")
 	if err := os.Symlink(other, link); err != nil {
 		t.Fatal(err)
 	}
-	err := createKey(filepath.Join(link, "id_ed25519"), &user.User{Username: "amy", Uid: strconv.Itoa(os.Geteuid() + 1), Gid: "1"})
-	if written, _ := os.ReadDir(other); err == nil || !strings.Contains(err.Error(), "does not belong to amy") || len(written) > 0 {
+	err := createKey(filepath.Join(link, "id_ed25519"),
+		&user.User{Username: "amy", Uid: strconv.Itoa(os.Geteuid() + 1), Gid: "1"})
+	if written, _ := os.ReadDir(other); err == nil || !strings.Contains(err.Error(), "does not belong to amy") ||
+		len(written) > 0 {
 		t.Errorf("got %v, and the files %v", err, written)
-	}
-}
-
-func TestNamesCannotControlTheTerminal(t *testing.T) {
-	if got := printable("a\x1b[2J\u009b\u202e\né"); got != "a?[2J???é" {
-		t.Errorf("got %q", got)
 	}
 }
 
 // TestLaunchSurvivesLostResponses: each call is applied although it fails, so the retry finds a duplicate.
 func TestLaunchSurvivesLostResponses(t *testing.T) {
 	retried := func(code string) []string {
-		return []string{"<Errors><Error><Code>InternalError</Code></Error></Errors>", "<Errors><Error><Code>" + code + "</Code></Error></Errors>"}
+		return []string{"<Errors><Error><Code>InternalError</Code></Error></Errors>",
+			"<Errors><Error><Code>" + code + "</Code></Error></Errors>"}
 	}
 	const running = "<instancesSet><item><instanceId>i-0000000000000000a</instanceId><instanceState><name>running</name></instanceState></item></instancesSet>"
 	ec2 := &scriptedEC2{responses: map[string][]string{
@@ -155,7 +100,8 @@ func TestLaunchSurvivesLostResponses(t *testing.T) {
 		"RunInstances":                  {running},
 		"DescribeInstances":             {"", "<reservationSet><item>" + running + "</item></reservationSet>"},
 	}}
-	if err := runAgainst(t, ec2, "launch", "ami-1", "web"); err != nil || ec2.launch.Get("SecurityGroupId.1") != "sg-1" {
+	if err := runAgainst(t, ec2, "launch", "ami-1", "web"); err != nil ||
+		ec2.launch.Get("SecurityGroupId.1") != "sg-1" {
 		t.Errorf("got %v, and the launch %v", err, ec2.launch)
 	}
 }
@@ -193,12 +139,15 @@ func (s *scriptedEC2) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func TestFailedLaunchIsUndone(t *testing.T) {
 	const own, other = "i-0000000000000000a", "i-0000000000000000b"
 	described := func(id, state string) string {
-		return "<reservationSet><item><instancesSet><item><instanceId>" + id + "</instanceId><instanceState><name>" + state +
-			"</name></instanceState><stateReason><message>the disk is full</message></stateReason></item></instancesSet></item></reservationSet>"
+		return "<reservationSet><item><instancesSet><item><instanceId>" + id + "</instanceId><instanceState><name>" +
+			state +
+			"</name></instanceState><stateReason><message>the disk is " +
+			"full</message></stateReason></item></instancesSet></item></reservationSet>"
 	}
 	const image = "<imageId>ami-1</imageId><name>tiny</name><architecture>arm64</architecture><imageState>available</imageState>"
 	const launched = "<instancesSet><item><instanceId>" + own + "</instanceId></item></instancesSet>"
-	const full = "<Errors><Error><Code>InsufficientInstanceCapacity</Code><Message>no capacity</Message></Error></Errors>"
+	const full = "<Errors><Error><Code>InsufficientInstanceCapacity</Code><Message>no " +
+		"capacity</Message></Error></Errors>"
 	for _, c := range []struct {
 		reason, run string
 		describe    []string
@@ -206,17 +155,20 @@ func TestFailedLaunchIsUndone(t *testing.T) {
 	}{
 		{"no capacity", full, nil, ""},
 		{"the disk is full", launched, []string{"", "", described(own, "terminated")}, "TerminateInstances "},
-		{"in use by " + other, launched, []string{"", described(other, "pending"), described(own, "terminated")}, "TerminateInstances "},
+		{"in use by " + other, launched, []string{"", described(other, "pending"), described(own, "terminated")},
+			"TerminateInstances "},
 	} {
 		ec2 := &scriptedEC2{responses: map[string][]string{
 			"DescribeImages":      {"<imagesSet><item>" + image + "</item></imagesSet>"},
-			"CreateSecurityGroup": {"<groupId>sg-1</groupId>"}, "RunInstances": {c.run}, "DescribeInstances": c.describe,
+			"CreateSecurityGroup": {"<groupId>sg-1</groupId>"}, "RunInstances": {c.run},
+			"DescribeInstances": c.describe,
 		}}
 		err := runAgainst(t, ec2, "launch", "ami-1", "web", "--cpus", "3", "--memory", "6GiB")
 		if err == nil || !strings.Contains(err.Error(), c.reason) {
 			t.Errorf("got %v, want %q", err, c.reason)
 		}
-		want := "ImportKeyPair CreateSecurityGroup AuthorizeSecurityGroupIngress RunInstances " + c.undo + "DeleteSecurityGroup DeleteKeyPair"
+		want := "ImportKeyPair CreateSecurityGroup AuthorizeSecurityGroupIngress RunInstances " + c.undo +
+			"DeleteSecurityGroup DeleteKeyPair"
 		if got := strings.Join(ec2.changes, " "); got != want {
 			t.Errorf("%s: called %s, want %s", c.reason, got, want)
 		}
@@ -233,8 +185,10 @@ func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	defer server.Close()
 	home := t.TempDir()
 	for name, value := range map[string]string{
-		"HOME": home, "SUDO_USER": "", "MICA_RUN_DIR": filepath.Join(home, "run"), "AWS_PROFILE": "", "AWS_CA_BUNDLE": "",
-		"AWS_ENDPOINT_URL": server.URL, "AWS_REGION": "eu-central-1", "AWS_ACCESS_KEY_ID": "AKIA", "AWS_SECRET_ACCESS_KEY": "secret",
+		"HOME": home, "SUDO_USER": "", "MICA_RUN_DIR": filepath.Join(home, "run"), "AWS_PROFILE": "",
+		"AWS_CA_BUNDLE":    "",
+		"AWS_ENDPOINT_URL": server.URL, "AWS_REGION": "eu-central-1", "AWS_ACCESS_KEY_ID": "AKIA",
+		"AWS_SECRET_ACCESS_KEY": "secret",
 	} {
 		t.Setenv(name, value)
 	}
@@ -243,4 +197,67 @@ func runAgainst(t *testing.T, api http.Handler, args ...string) error {
 	r.SetErr(new(bytes.Buffer))
 	r.SetArgs(args)
 	return r.ExecuteContext(t.Context())
+}
+
+func TestEscapeLeavesTheConsole(t *testing.T) {
+	var out bytes.Buffer
+	if err := copyUntilEscape(&out, strings.NewReader("ls\r\x1drm -rf")); err != nil || out.String() != "ls\r" {
+		t.Errorf("%q %v", out.String(), err)
+	}
+}
+
+// An address that has a new guest is no reason to refuse, and a key that is not the console's is.
+func TestSSHKnowsInstances(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "known_hosts_mica")
+	for _, step := range []struct {
+		instance string
+		keys     []string
+		want     string
+		differs  bool
+	}{
+		{"i-1", nil, "", false}, // ssh learns it
+		{"i-1", []string{"ssh-ed25519 AAAA1", "ssh-rsa AAAA2"}, "i-1 ssh-ed25519 AAAA1\ni-1 ssh-rsa AAAA2\n", false},
+		{"i-2", []string{"ssh-ed25519 AAAA3"},
+			"i-1 ssh-ed25519 AAAA1\ni-1 ssh-rsa AAAA2\ni-2 ssh-ed25519 AAAA3\n", false},
+		{"i-1", []string{"ssh-rsa AAAA2", "ssh-ed25519 AAAA1"},
+			"i-1 ssh-ed25519 AAAA1\ni-1 ssh-rsa AAAA2\ni-2 ssh-ed25519 AAAA3\n", false},
+		{"i-1", []string{"ssh-ed25519 AAAA9"},
+			"i-1 ssh-ed25519 AAAA1\ni-1 ssh-rsa AAAA2\ni-2 ssh-ed25519 AAAA3\n", true},
+	} {
+		if differs, err := learnKeys(path, step.instance, step.keys); err != nil || differs != step.differs {
+			t.Errorf("%+v: differs %v, %v", step, differs, err)
+		}
+		if b, _ := os.ReadFile(path); string(b) != step.want {
+			t.Errorf("after %+v:\n%s", step, b)
+		}
+	}
+}
+
+func TestLastFreeBlock(t *testing.T) {
+	prefixes := func(list string) (out []netip.Prefix) {
+		for _, s := range strings.Fields(list) {
+			out = append(out, netip.MustParsePrefix(s))
+		}
+		return out
+	}
+	for _, c := range []struct{ blocks, used, want string }{
+		{"172.31.0.0/16", "172.31.0.0/20", "172.31.255.0/24"},
+		{"172.31.0.0/16", "172.31.255.16/28", "172.31.254.0/24"},
+		{"10.0.0.0/24 10.1.0.0/23", "10.0.0.0/25", "10.1.1.0/24"},
+		{"10.0.0.0/24", "10.0.0.128/25", "10.0.0.112/28"},
+		{"10.0.0.0/28", "10.0.0.0/28", ""},
+	} {
+		if got, found := lastFreeBlock(prefixes(c.blocks), prefixes(c.used)); found != (c.want != "") ||
+			found && got.String() != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}
+
+func FuzzFlagValues(f *testing.F) {
+	boundedtest.Fuzz(f, func(_ *testing.T, text string) {
+		_, _ = parseMiB(text)
+		_, _ = parseDiskGiB(text)
+		_, _ = parsePorts(text)
+	}, "1.5G", "22,8000-8080,53/udp")
 }

@@ -3,8 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -12,10 +10,12 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
+	"github.com/micacloud/mica/internal/client/operator"
 )
 
 // listedInstance is an instance in the output of --json.
@@ -50,53 +50,45 @@ func listInstance(i *gen.Instance) listedInstance {
 }
 
 func lsCommand() *cobra.Command {
-	var all bool
-	c := &cobra.Command{
+	c := cli.OnAPI(&cobra.Command{
 		Use: "ls", Aliases: []string{"list"}, Short: "List your instances", Args: cobra.NoArgs,
 		Example: "  mica ls\n" +
 			"  mica ls --profile lab --json",
-		RunE: func(cmd *cobra.Command, _ []string) error { return listInstances(cmd, all) },
-	}
-	c.Flags().BoolVarP(&all, "all", "a", false, "include recently terminated instances")
-	clientFlags(c)
-	return withJSON(c)
+	}, listInstances)
+	c.Flags().BoolP("all", "a", false, "include recently terminated instances")
+	return cli.WithJSON(c)
 }
 
-func listInstances(cmd *cobra.Command, all bool) error {
-	c, err := newAWSClient(cmd)
-	if err != nil {
-		return err
-	}
+func listInstances(cmd *cobra.Command, c *cli.API, _ []string) error {
 	filters := []*gen.Filter{client.Live()}
-	if filters[0].Values = append(filters[0].Values, "shutting-down"); all {
+	if filters[0].Values = append(filters[0].Values, "shutting-down"); cli.Bool(cmd, "all") {
 		filters = nil
 	}
 	found, err := c.Instances(cmd.Context(), filters...)
 	if err != nil {
 		return err
 	}
+
 	var rows []listedInstance
-	impaired, hosts := c.impairedInstances(cmd.Context()), hostsOfInstances(cmd)
+	impaired, hosts := impairedInstances(cmd.Context(), c), hostsOfInstances(cmd)
 	for _, i := range found {
 		row := listInstance(i)
 		row.Impaired, row.Host = impaired[row.ID], hosts[row.ID]
 		rows = append(rows, row)
 	}
-	slices.SortFunc(rows, func(a, b listedInstance) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
-	switch {
-	case wantsJSON(cmd):
-		return printList(cmd, rows)
-	case len(rows) == 0:
-		fmt.Fprintf(cmd.ErrOrStderr(), "You have no instances in %s. Create one with `mica launch debian/12 NAME`.\n",
-			c.Region)
-	default:
-		printInstances(cmd, rows)
+	slices.SortFunc(rows, func(a, b listedInstance) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+
+	if len(rows) == 0 && !cli.WantsJSON(cmd) {
+		cmd.PrintErrf("You have no instances in %s. Create one with `mica launch debian/12 NAME`.\n", c.Region)
+		return nil
 	}
-	return nil
+	return cli.Result(cmd, rows, nil, func() { printInstances(cmd, rows) })
 }
 
 // impairedInstances returns the running instances whose guest or host does not work. A user who may not ask gets none.
-func (c *awsClient) impairedInstances(ctx context.Context) map[string]bool {
+func impairedInstances(ctx context.Context, c *cli.API) map[string]bool {
 	out, _ := client.Do(ctx, c.Client, &gen.DescribeInstanceStatusRequest{})
 	fails := func(check *gen.InstanceStatusSummary) bool { return ptr.Val(ptr.Val(check).Status) == "impaired" }
 
@@ -107,16 +99,15 @@ func (c *awsClient) impairedInstances(ctx context.Context) map[string]bool {
 	return impaired
 }
 
-// hostsOfInstances returns the names of the hosts that have guests, by instance. It is empty unless the operator's socket answers.
+// hostsOfInstances returns the names of the hosts that have guests, by instance. It is empty unless the operator's
+// socket answers.
 func hostsOfInstances(cmd *cobra.Command) map[string]string {
-	ctx, cancel := context.WithTimeout(cmd.Context(), 2*time.Second)
-	defer cancel()
-	var instances []adminapi.InstanceView
-	var hosts []adminapi.HostView
-	c, err := newAdminClient(cmd)
-	if err != nil || c.do(ctx, http.MethodGet, "/v1/hosts", nil, &hosts) != nil || len(hosts) < 2 || c.do(ctx, http.MethodGet, "/v1/instances", nil, &instances) != nil {
+	defer cli.Limit(cmd, 2*time.Second)()
+	hosts, _ := cli.Get[[]model.Host](cmd, "/v1/hosts")
+	if len(hosts) < 2 {
 		return nil
 	}
+	instances, _ := cli.Get[[]operator.InstanceView](cmd, "/v1/instances")
 
 	names, out := map[string]string{}, map[string]string{}
 	for _, h := range hosts {
@@ -130,21 +121,22 @@ func hostsOfInstances(cmd *cobra.Command) map[string]string {
 
 // printInstances prints the table, and below it the reason of each instance that Mica stopped or terminated.
 func printInstances(cmd *cobra.Command, rows []listedInstance) {
-	t := newTable(cmd)
+	header := cli.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id", "host"}
+	t := cli.NewTable(cmd.OutOrStdout(), header)
 	hasIPv6 := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.IPv6 != "" })
 	hasHosts := slices.ContainsFunc(rows, func(i listedInstance) bool { return i.Host != "" })
 	t.SetColumnConfigs([]table.ColumnConfig{{Name: "ipv6", Hidden: !hasIPv6}, {Name: "host", Hidden: !hasHosts}})
-	t.AppendHeader(table.Row{"name", "state", "public ip", "private ip", "ipv6", "type", "zone", "id", "host"})
 	for _, i := range rows {
 		if i.Impaired {
 			i.State += " (impaired)"
 		}
-		t.AppendRow(table.Row{printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone, i.ID, i.Host})
+		t.AppendRow(cli.Row{cli.Printable(i.Name), i.State, i.PublicIP, i.PrivateIP, i.IPv6, i.Type, i.Zone,
+			i.ID, i.Host})
 	}
 	t.Render()
 	for _, i := range rows {
 		if strings.HasPrefix(i.Reason, "Server.") {
-			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s\n", printable(cmp.Or(i.Name, i.ID)), printable(i.Reason))
+			cli.Printf(cmd, "%s: %s\n", cli.Printable(cmp.Or(i.Name, i.ID)), cli.Printable(i.Reason))
 		}
 	}
 }

@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/deploy/lab"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 func labCommand() *cobra.Command {
@@ -26,33 +26,40 @@ func labCommand() *cobra.Command {
 			"them.\n\n" +
 			"The nodes are s1, s2, ... (servers), h1, h2, ... (hosts), switch, and machine (this machine).",
 	}
-	c.PersistentFlags().String("lab-dir", "/var/lib/mica-lab", "`directory` for the lab's state; can also be set with MICA_LAB_DIR")
+	c.PersistentFlags().String("lab-dir", "/var/lib/mica-lab",
+		"`directory` for the lab's state; can also be set with MICA_LAB_DIR")
 	c.PersistentFlags().BoolP("verbose", "v", false, "print the commands that change this machine")
-	c.AddCommand(labUp(), labDown(), labStatus(), labShell(), labPartition(), labHeal(), labKill(), labStart(), labRestart(),
+	return cli.Group(c, labUp(), labDown(), labStatus(), labShell(), labPartition(), labHeal(), labKill(), labStart(),
+		labRestart(),
 		labSignal("pause", "Pause processes on a node", (*lab.Lab).Pause),
 		labSignal("resume", "Resume paused processes on a node", (*lab.Lab).Resume), labSlow(), labNode())
+}
+
+// onLab makes a command run with the lab that the flags name.
+func onLab(c *cobra.Command, run func(*cobra.Command, *lab.Lab, []string) error) *cobra.Command {
+	c.RunE = func(cmd *cobra.Command, args []string) error {
+		dir, log, err := labDir(cmd)
+		if err != nil {
+			return err
+		}
+		l, err := lab.Open(dir, log)
+		if errors.Is(err, lab.ErrNone) && cmd.Name() == "down" {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		return run(cmd, l, args)
+	}
 	return c
 }
 
-// openLab finds the lab that the flags name.
-func openLab(cmd *cobra.Command) (*lab.Lab, error) {
-	dir, log, err := labDir(cmd)
-	if err != nil {
-		return nil, err
-	}
-	return lab.Open(dir, log)
-}
-
 func labDir(cmd *cobra.Command) (string, io.Writer, error) {
-	dir, _ := cmd.Flags().GetString("lab-dir")
+	dir := cli.String(cmd, "lab-dir")
 	if own := os.Getenv("MICA_LAB_DIR"); own != "" && !cmd.Flags().Changed("lab-dir") {
 		dir = own
 	}
 	dir, err := filepath.Abs(dir)
-	if verbose, _ := cmd.Flags().GetBool("verbose"); verbose {
-		return dir, cmd.ErrOrStderr(), err
-	}
-	return dir, nil, err
+	return dir, cli.Either(cli.Bool(cmd, "verbose"), cmd.ErrOrStderr(), nil), err
 }
 
 func labUp() *cobra.Command {
@@ -87,48 +94,34 @@ func labUp() *cobra.Command {
 		},
 	}
 	f := c.Flags()
-	f.StringVar(&s.Name, "lab-name", "lab", "`name` of the lab, 1 to 7 lower-case letters and digits; its link on this machine is micalab_NAME")
+	f.StringVar(&s.Name, "lab-name", "lab",
+		"`name` of the lab, 1 to 7 lower-case letters and digits; its link on this machine is micalab_NAME")
 	f.IntVar(&s.Hosts, "hosts", 2, "`number` of hosts")
 	f.IntVar(&s.Servers, "servers", 3, "`number` of servers")
-	f.StringVar(&network, "range", "10.213.0.0/23", "IPv4 `network` of the lab, /24 or larger; the lower half is for nodes and the upper half for "+
-		"instances' public addresses")
-	f.IntVar(&s.DiskMiB, "server-disk", 0, "size of each server's own disk in `MiB`; 0 uses a directory on this machine's disk")
+	f.StringVar(&network, "range", "10.213.0.0/23", "IPv4 `network` of the lab, /24 or larger; "+
+		"the lower half is for nodes and the upper half for instances' public addresses")
+	f.IntVar(&s.DiskMiB, "server-disk", 0,
+		"size of each server's own disk in `MiB`; 0 uses a directory on this machine's disk")
 	f.StringVar(&s.Region, "region", "eu-central-1", "`region` to serve")
-	f.BoolVar(&s.Shared, "shared-storage", false, "let hosts share the directory of images and volumes, so that instances of a failed host "+
-		"restart on another host")
+	f.BoolVar(&s.Shared, "shared-storage", false, "let hosts share the directory of images and volumes, "+
+		"so that instances of a failed host restart on another host")
 	f.DurationVar(&s.Lease, "host-lease", 10*time.Second, "how long a host may be unreachable before it is marked down")
 	f.StringVar(&s.Accel, "accel", "", "acceleration `mode` for guests: kvm or tcg (default: detected)")
-	f.StringSliceVar(&s.Flags, "server-flag", nil, "additional `flag` for the servers, such as --throttle=false; can be repeated")
+	f.StringSliceVar(&s.Flags, "server-flag", nil,
+		"additional `flag` for the servers, such as --throttle=false; can be repeated")
 	return c
 }
 
 func labDown() *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: "down", Short: "Stop the lab and delete all of its data", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			l, err := openLab(cmd)
-			if errors.Is(err, lab.ErrNone) {
-				return nil
-			}
-			if err != nil {
-				return err
-			}
-			return l.Down(cmd.Context())
-		},
-	}
+	}, func(cmd *cobra.Command, l *lab.Lab, _ []string) error { return l.Down(cmd.Context()) })
 }
 
 func labStatus() *cobra.Command {
-	return withJSON(&cobra.Command{
+	return cli.WithJSON(onLab(&cobra.Command{
 		Use: "status", Short: "Show the nodes, their processes and the network partitions", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			return printLab(cmd, l)
-		},
-	})
+	}, func(cmd *cobra.Command, l *lab.Lab, _ []string) error { return printLab(cmd, l) }))
 }
 
 func printLab(cmd *cobra.Command, l *lab.Lab) error {
@@ -140,69 +133,57 @@ func printLab(cmd *cobra.Command, l *lab.Lab) error {
 	if err != nil {
 		return err
 	}
-	if wantsJSON(cmd) {
-		return printJSON(cmd, map[string]any{"Nodes": nodes, "Cuts": cuts})
+	if cli.WantsJSON(cmd) {
+		return cli.PrintJSON(cmd, map[string]any{"Nodes": nodes, "Cuts": cuts})
 	}
-	t := newTable(cmd)
-	t.AppendHeader(table.Row{"node", "address", "init", "units", "guests", "wire"})
-	for _, n := range nodes {
-		pid := "off"
-		if n.Pid != 0 {
-			pid = fmt.Sprint(n.Pid)
-		}
+
+	header := cli.Row{"node", "address", "init", "units", "guests", "wire"}
+	cli.Table(cmd, nodes, header, func(n lab.NodeStatus) cli.Row {
+		pid := cli.Either(n.Pid == 0, "off", fmt.Sprint(n.Pid))
 		var units, guests []string
 		for _, u := range n.Units {
-			text := u.Name + " " + u.What
-			if u.Pid != 0 {
-				text = fmt.Sprintf("%s %d", text, u.Pid)
-			}
-			units = append(units, text)
+			units = append(units, u.Name+" "+u.What+cli.Either(u.Pid == 0, "", fmt.Sprint(" ", u.Pid)))
 		}
 		for _, g := range n.Guests {
 			guests = append(guests, fmt.Sprintf("%s %d", g.Guest, g.Pid))
 		}
-		t.AppendRow(table.Row{n.Name, n.Address, pid, strings.Join(units, "\n"), strings.Join(guests, "\n"), n.Slow})
-	}
-	t.Render()
+		return cli.Row{n.Name, n.Address, pid, strings.Join(units, "\n"), strings.Join(guests, "\n"), n.Slow}
+	})
 	for _, c := range cuts {
-		fmt.Fprintf(cmd.OutOrStdout(), "cut: %s -> %s\n", c.From, c.To)
+		cli.Printf(cmd, "cut: %s -> %s\n", c.From, c.To)
 	}
 	return nil
 }
 
 func labShell() *cobra.Command {
-	return &cobra.Command{
-		Use: "shell NODE [-- COMMAND...]", Short: "Open a shell or run a command on a node", Args: cobra.MinimumNArgs(1),
+	return onLab(&cobra.Command{
+		Use: "shell NODE [-- COMMAND...]", Short: "Open a shell or run a command on a node",
+		Args: cobra.MinimumNArgs(1),
 		Example: "  mica lab shell h1\n" +
 			"  mica lab shell s1 -- mica cluster status",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			argv := args[1:]
-			if len(argv) == 0 {
-				argv = []string{"bash", "--norc"}
-			}
-			if argv[0] == "mica" { // the lab's own, wherever that is
-				argv[0] = l.Spec.Binary
-			}
-			here, err := os.Getwd()
-			if err != nil {
-				return err
-			}
-			c, err := l.Command(cmd.Context(), args[0], inFolder(here, argv)...)
-			if err != nil {
-				return err
-			}
-			path, err := exec.LookPath(c.Path)
-			if err != nil {
-				return err
-			}
-			env := append(os.Environ(), `PS1=\h:\w\$ `, "MICA_DATA_DIR="+filepath.Join(l.Dir, args[0], "data"))
-			return syscall.Exec(path, c.Args, env)
-		},
-	}
+	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
+		argv := args[1:]
+		if len(argv) == 0 {
+			argv = []string{"bash", "--norc"}
+		}
+		if argv[0] == "mica" { // the lab's own, wherever that is
+			argv[0] = l.Spec.Binary
+		}
+		here, err := os.Getwd()
+		if err != nil {
+			return err
+		}
+		c, err := l.Command(cmd.Context(), args[0], inFolder(here, argv)...)
+		if err != nil {
+			return err
+		}
+		path, err := exec.LookPath(c.Path)
+		if err != nil {
+			return err
+		}
+		env := append(os.Environ(), `PS1=\h:\w\$ `, "MICA_DATA_DIR="+filepath.Join(l.Dir, args[0], "data"))
+		return syscall.Exec(path, c.Args, env)
+	})
 }
 
 // inFolder has a command run in a folder, if that is there: who enters a node begins in /, and
@@ -213,121 +194,80 @@ func inFolder(dir string, argv []string) []string {
 
 func labPartition() *cobra.Command {
 	var oneWay bool
-	c := &cobra.Command{
-		Use: "partition A[,A...] B[,B...]", Short: "Partition the network between two groups of nodes", Args: cobra.ExactArgs(2),
+	c := onLab(&cobra.Command{
+		Use: "partition A[,A...] B[,B...]", Short: "Partition the network between two groups of nodes",
+		Args: cobra.ExactArgs(2),
 		Long: "Drop all traffic between two groups of nodes. Use the name machine for this machine. `mica lab heal` removes\n" +
 			"the partition.",
 		Example: "  mica lab partition s1 s2,s3",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			return l.Partition(strings.Split(args[0], ","), strings.Split(args[1], ","), oneWay)
-		},
-	}
+	}, func(_ *cobra.Command, l *lab.Lab, args []string) error {
+		return l.Partition(strings.Split(args[0], ","), strings.Split(args[1], ","), oneWay)
+	})
 	c.Flags().BoolVar(&oneWay, "one-way", false, "drop only the traffic from A to B")
 	return c
 }
 
 func labHeal() *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: "heal", Short: "Remove all partitions and bandwidth limits", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			return l.Heal()
-		},
-	}
+	}, func(_ *cobra.Command, l *lab.Lab, _ []string) error { return l.Heal() })
 }
 
 func labKill() *cobra.Command {
 	var hold bool
-	c := &cobra.Command{
-		Use: "kill NODE [UNIT|INSTANCE|qemu|all]", Short: "Kill a process on a node, or power off the node", Args: cobra.RangeArgs(1, 2),
+	c := onLab(&cobra.Command{
+		Use: "kill NODE [UNIT|INSTANCE|qemu|all]", Short: "Kill a process on a node, or power off the node",
+		Args: cobra.RangeArgs(1, 2),
 		Long: "Send SIGKILL to a unit, an instance, all QEMU processes (qemu) or all processes (all) on a node. Without a\n" +
 			"second argument, power off the node. `mica lab status` lists the units.",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
+	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
+		if len(args) == 1 {
+			return l.PowerOff(cmd.Context(), args[0])
+		}
+		if hold {
+			if err := l.Hold(args[0], args[1]); err != nil {
 				return err
 			}
-			if len(args) == 1 {
-				return l.PowerOff(cmd.Context(), args[0])
-			}
-			if hold {
-				if err := l.Hold(args[0], args[1]); err != nil {
-					return err
-				}
-			}
-			return l.Kill(args[0], args[1])
-		},
-	}
+		}
+		return l.Kill(args[0], args[1])
+	})
 	c.Flags().BoolVar(&hold, "hold", false, "do not restart the unit until you run mica lab start")
 	return c
 }
 
 func labStart() *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: "start NODE [UNIT]", Short: "Power on a node and start its held units", Args: cobra.RangeArgs(1, 2),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			if err := l.Release(args[0], strings.Join(args[1:], "")); err != nil {
-				return err
-			}
-			return l.PowerOn(cmd.Context(), args[0])
-		},
-	}
+	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
+		if err := l.Release(args[0], strings.Join(args[1:], "")); err != nil {
+			return err
+		}
+		return l.PowerOn(cmd.Context(), args[0])
+	})
 }
 
 func labRestart() *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: "restart NODE UNIT", Short: "Restart a unit gracefully, as an upgrade does", Args: cobra.ExactArgs(2),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			return l.Restart(cmd.Context(), args[0], args[1])
-		},
-	}
+	}, func(cmd *cobra.Command, l *lab.Lab, args []string) error {
+		return l.Restart(cmd.Context(), args[0], args[1])
+	})
 }
 
 func labSignal(name, short string, do func(*lab.Lab, string, string) error) *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: name + " NODE [UNIT|INSTANCE|qemu|all]", Short: short, Args: cobra.RangeArgs(1, 2),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			what := "all"
-			if len(args) == 2 {
-				what = args[1]
-			}
-			return do(l, args[0], what)
-		},
-	}
+	}, func(_ *cobra.Command, l *lab.Lab, args []string) error {
+		return do(l, args[0], cli.Either(len(args) == 2, args[len(args)-1], "all"))
+	})
 }
 
 func labSlow() *cobra.Command {
-	return &cobra.Command{
+	return onLab(&cobra.Command{
 		Use: "slow NODE RATE|off", Short: "Limit a node's network bandwidth", Args: cobra.ExactArgs(2),
 		Example: "  mica lab slow h1 1mbit\n" +
 			"  mica lab slow h1 off",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			l, err := openLab(cmd)
-			if err != nil {
-				return err
-			}
-			return l.Slow(args[0], args[1])
-		},
-	}
+	}, func(_ *cobra.Command, l *lab.Lab, args []string) error { return l.Slow(args[0], args[1]) })
 }
 
 func labNode() *cobra.Command {

@@ -13,13 +13,17 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/internal/base/units/unitflag"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/local"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
 // version is set by the Makefile from the repository's tags. In other builds, main sets it from Go's build information.
 var version = "dev"
 
-// builtVersion returns the version given to the linker, or else the module version that go install or go build recorded.
+// builtVersion returns the version given to the linker, or else the module version that go install or go build
+// recorded.
 func builtVersion(linked string, info *debug.BuildInfo) string {
 	if linked != "dev" || info == nil || info.Main.Version == "" || info.Main.Version == "(devel)" {
 		return linked
@@ -30,11 +34,12 @@ func builtVersion(linked string, info *debug.BuildInfo) string {
 func main() {
 	info, _ := debug.ReadBuildInfo()
 	version = builtVersion(version, info)
-	daemon.Version = version
+	daemon.Version, cli.Version = version, version
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := root().ExecuteContext(ctx); err != nil {
-		if status, ok := errors.AsType[exitStatus](err); ok {
+		if status, ok := errors.AsType[cli.ExitStatus](err); ok {
 			os.Exit(int(status))
 		}
 		fmt.Fprintln(os.Stderr, "mica:", err)
@@ -43,44 +48,46 @@ func main() {
 }
 
 func root() *cobra.Command {
-	c := &cobra.Command{
-		Use:           "mica",
-		Short:         "A private cloud with the EC2 API, for your own Linux hosts",
-		Version:       version,
-		SilenceUsage:  true,
-		SilenceErrors: true,
-	}
-	daemon.GlobalFlags(c.PersistentFlags())
-	c.AddCommand(upCommand(), serverCommand(), agentCommand(), clusterCommand(), withClusterPort(tokenCommand()), downCommand(), accountCommand(), imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(), explainCommand(), logCommand(), doctorCommand(), hostCommand())
-	c.AddCommand(launchCommand(), lsCommand(), stopCommand(), startCommand(), restartCommand(), rmCommand(), versionCommand())
-	c.AddCommand(usageCommand(), budgetCommand())
-	c.AddCommand(classCommand(), courseCommand())
-	c.AddCommand(initCommand(), quotaCommand(), eventsCommand(), mailCommand())
-	c.AddCommand(lanCommand(), vpcCommand(), vpnCommand())
-	c.AddCommand(passwordCommand(), execCommand(), experimentCommand())
-	c.AddCommand(snapshotCommand(), snapshotsCommand(), rollbackCommand(), cloneCommand(), jobCommand())
-	c.AddCommand(priceCommand(), offeringCommand())
-	c.AddCommand(cdCommand(), hardwareCommand(), autoStopCommand(), adviceCommand())
-	c.AddCommand(labCommand(), guardianCommand(), blocksCommand(), objectsCommand(), instanceCommand(), volumeCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
-	refuseUnknown(c)
+	c := local.Root(upCommand(), serverCommand(), agentCommand(), clusterCommand(), tokenCommand(), downCommand(),
+		accountCommand(),
+		imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(),
+		explainCommand(), logCommand(), doctorCommand(), hostCommand(), lsCommand(), stopCommand(), startCommand(),
+		launchCommand(Machine{StartCloud: startFirstCloud, GetImage: getImageHere}), restartCommand(), rmCommand(),
+		versionCommand(), usageCommand(), budgetCommand(), classCommand(), courseCommand(courseProgressCommand()),
+		initCommand(), quotaCommand(), eventsCommand(), mailCommand(), lanCommand(), vpcCommand(), vpnCommand(),
+		passwordCommand(), execCommand(), experimentCommand(), snapshotCommand(), snapshotsCommand(), rollbackCommand(),
+		cloneCommand(), jobCommand(), priceCommand(), offeringCommand(), cdCommand(), hardwareCommand(),
+		autoStopCommand(), adviceCommand(), labCommand(), guardianCommand(), blocksCommand(), objectsCommand(),
+		instanceCommand(), volumeCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
 	groupCommands(c)
-	completeNames(c)
+	for _, sub := range allCommands(c) {
+		unitflag.Extend(sub.Flags())
+		unitflag.Extend(sub.PersistentFlags())
+		refuseUnknown(sub)
+		completeNames(sub)
+	}
 	return c
+}
+
+// allCommands returns a command and all that are below it.
+func allCommands(c *cobra.Command) []*cobra.Command {
+	all := []*cobra.Command{c}
+	for _, sub := range c.Commands() {
+		all = append(all, allCommands(sub)...)
+	}
+	return all
 }
 
 func versionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "version", Short: "Print the version of this program", Args: cobra.NoArgs,
-		Run: func(cmd *cobra.Command, _ []string) { fmt.Fprintln(cmd.OutOrStdout(), "mica version", version) },
+		Run: func(cmd *cobra.Command, _ []string) { cli.Println(cmd, "mica version", version) },
 	}
 }
 
 // refuseUnknown makes a mistyped subcommand an error at every level: cobra prints the help
 // and ends with 0 for those below the first, and a script would go on.
 func refuseUnknown(c *cobra.Command) {
-	for _, sub := range c.Commands() {
-		refuseUnknown(sub)
-	}
 	if c.Runnable() || !c.HasSubCommands() {
 		return
 	}

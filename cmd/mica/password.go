@@ -14,9 +14,11 @@ import (
 	"golang.org/x/term"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
+	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/deploy"
 	"github.com/micacloud/mica/internal/base/backoff"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/crypto/pasted"
 )
@@ -31,7 +33,6 @@ func passwordCommand() *cobra.Command {
 			"The image must contain a program that sets and prints the password. --script prints such a PowerShell script.",
 		Example: "  mica password desktop -i my-key.pem\n" +
 			"  mica password --script > Set-MicaPassword.ps1",
-		ValidArgsFunction: completeInstance,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if script {
 				return cobra.NoArgs(cmd, args)
@@ -46,50 +47,49 @@ func passwordCommand() *cobra.Command {
 			return showPassword(cmd, args[0], keyFile, wait)
 		},
 	}
-	clientFlags(c)
 	c.Flags().StringVarP(&keyFile, "identity", "i", "", "private key `file` (default: the key that mica launch used)")
 	c.Flags().BoolVar(&wait, "wait", false, "wait until the instance has printed a password")
 	c.Flags().BoolVar(&script, "script", false, "print the PowerShell script for Windows images instead")
-	return c
+	return cli.WithProfile(c)
 }
 
 func showPassword(cmd *cobra.Command, name, keyFile string, wait bool) error {
-	c, err := newAWSClient(cmd)
+	c, err := cli.NewAPI(cmd)
 	if err != nil {
 		return err
 	}
-	i, err := c.findInstance(cmd.Context(), name)
+	i, err := c.FindInstance(cmd.Context(), name)
 	switch {
 	case err != nil:
 		return err
-	case ptr.Val(i.Platform) != platformWindows:
+	case ptr.Val(i.Platform) != model.PlatformWindows:
 		return fmt.Errorf("%s is not a Windows instance; log in with `mica ssh`", client.Label(i))
 	case ptr.Val(i.KeyName) == "":
 		return fmt.Errorf("%s was launched without a key pair, so it has the password of its image", client.Label(i))
 	case keyFile == "":
 		if keyFile = identityFor(ptr.Val(i.KeyName)); keyFile == "" {
-			return fmt.Errorf("specify the private key of the key pair %s with -i", printable(*i.KeyName))
+			return fmt.Errorf("specify the private key of the key pair %s with -i", cli.Printable(*i.KeyName))
 		}
 	}
 	key, err := readRSAKey(cmd, keyFile)
 	if err != nil {
 		return err
 	}
-	data, err := c.passwordData(cmd, i, wait)
+	data, err := passwordData(cmd, c, i, wait)
 	if err != nil {
 		return err
 	}
 	password, err := decryptPassword(key, data)
 	if err != nil {
 		return fmt.Errorf("%s cannot decrypt the password; specify the private key of the key pair %s with -i",
-			keyFile, printable(*i.KeyName))
+			keyFile, cli.Printable(*i.KeyName))
 	}
-	fmt.Fprintln(cmd.OutOrStdout(), printable(password))
+	cli.Println(cmd, cli.Printable(password))
 	return nil
 }
 
 // passwordData returns an instance's encrypted password. With wait, it polls for as long as the instance runs.
-func (c *awsClient) passwordData(cmd *cobra.Command, i *gen.Instance, wait bool) (string, error) {
+func passwordData(cmd *cobra.Command, c *cli.API, i *gen.Instance, wait bool) (string, error) {
 	for ctx := cmd.Context(); ; {
 		out, err := client.Do(ctx, c.Client, &gen.GetPasswordDataRequest{InstanceId: i.InstanceId})
 		switch data := ptr.Val(out.PasswordData); {
@@ -104,7 +104,7 @@ func (c *awsClient) passwordData(cmd *cobra.Command, i *gen.Instance, wait bool)
 		if !backoff.Sleep(ctx, 2*time.Second) {
 			return "", ctx.Err()
 		}
-		if i, err = c.findInstance(ctx, *i.InstanceId); err != nil {
+		if i, err = c.FindInstance(ctx, *i.InstanceId); err != nil {
 			return "", err
 		}
 	}
@@ -118,8 +118,8 @@ func readRSAKey(cmd *cobra.Command, file string) (*rsa.PrivateKey, error) {
 	}
 	text := []byte(pasted.Text(data))
 	key, err := ssh.ParseRawPrivateKey(text)
-	if _, locked := errors.AsType[*ssh.PassphraseMissingError](err); locked && term.IsTerminal(int(os.Stdin.Fd())) {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Passphrase for %s: ", file)
+	if _, locked := errors.AsType[*ssh.PassphraseMissingError](err); locked && cli.OnTerminal() {
+		cmd.PrintErrf("Passphrase for %s: ", file)
 		var passphrase []byte
 		passphrase, err = term.ReadPassword(int(os.Stdin.Fd()))
 		if fmt.Fprintln(cmd.ErrOrStderr()); err == nil {
@@ -143,4 +143,31 @@ func decryptPassword(key *rsa.PrivateKey, data string) (string, error) {
 	//lint:ignore SA1019 EC2 defines the padding, and nobody else learns whether it was valid
 	password, err := rsa.DecryptPKCS1v15(nil, key, encrypted)
 	return string(password), err
+}
+
+// prepareWindows gives the launch of a Windows image an RSA key, which can encrypt the password. It opens no port
+// unless the user lists it, because Remote Desktop accepts passwords.
+func (l *launch) prepareWindows() (err error) {
+	if ptr.Val(l.image.Platform) != model.PlatformWindows || l.key == nil { // --lan-only launches without a key
+		return nil
+	}
+	if !l.cmd.Flags().Changed("open") {
+		l.ports = nil
+	}
+	if l.key.public.Type() == ssh.KeyAlgoRSA {
+		return nil
+	}
+	if l.cmd.Flags().Changed("ssh-key") {
+		return fmt.Errorf("%s is not an RSA key, which Windows needs to encrypt its password; "+
+			"pass an RSA key to --ssh-key, or omit the flag", l.key.file)
+	}
+	l.key, err = defaultKey(l.cmd, "Windows needs an RSA key to encrypt its password", rsaKeyFile)
+	return err
+}
+
+// reportWindows says how to log in to a Windows instance.
+func (l *launch) reportWindows(i *gen.Instance) {
+	command := l.loginCommand(identityFor(ptr.Val(i.KeyName)) == "", "password", l.name, "--wait")
+	cli.Printf(l.cmd, "Open its screen in the web console, or open port 3389 for Remote Desktop.\n"+
+		"If the image sets a new Administrator password, get it with:\n  %s\n", command)
 }

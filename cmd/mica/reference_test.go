@@ -20,7 +20,9 @@ var daemons = []string{"up", "server", "agent"}
 
 // TestReferencePages keeps the reference of commands and settings equal to the help texts. MICA_UPDATE=1 rewrites it.
 func TestReferencePages(t *testing.T) {
-	for name, want := range map[string]string{"commands.md": commandsPage(root()), "settings.md": settingsPage(t, root())} {
+	for name, want := range map[string]string{
+		"commands.md": commandsPage(root()), "settings.md": settingsPage(t, root()),
+	} {
 		file := filepath.Join("..", "..", "docs", "reference", name)
 		if os.Getenv("MICA_UPDATE") == "1" {
 			if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
@@ -61,7 +63,8 @@ func describeCommand(b *strings.Builder, c *cobra.Command, level string) {
 	}
 	fmt.Fprintf(b, "\n```text\n%s\n```\n", help)
 	if c.Example != "" {
-		fmt.Fprintf(b, "\n```sh\n%s\n```\n", strings.TrimPrefix(strings.ReplaceAll("\n"+strings.Trim(c.Example, "\n"), "\n  ", "\n"), "\n"))
+		fmt.Fprintf(b, "\n```sh\n%s\n```\n",
+			strings.TrimPrefix(strings.ReplaceAll("\n"+strings.Trim(c.Example, "\n"), "\n  ", "\n"), "\n"))
 	}
 	if c.Parent() == c.Root() && slices.Contains(daemons, c.Name()) {
 		b.WriteString("\nIts flags are listed in [Settings](settings.md).\n")
@@ -118,10 +121,14 @@ func settingsPage(t *testing.T, r *cobra.Command) string {
 		}
 	}
 	page := "# Settings\n\n" + generatedNotice +
-		"These are the settings of `mica up`, `mica server` and `mica agent`. Each can be a flag (`--listen-http`), an environment\n" +
-		"variable (`MICA_LISTEN_HTTP`) or a key in the configuration file (`listen-http`). [Operations](../how-to/operations.md)\n" +
+		"These are the settings of `mica up`, `mica server` and `mica agent`. Each can be a flag (`--listen-http`), " +
+		"an environment\n" +
+		"variable (`MICA_LISTEN_HTTP`) or a key in the configuration file (`listen-http`). " +
+		"[Operations](../how-to/operations.md)\n" +
 		"explains the file.\n\n| Setting | Used by | Default | Description |\n|---|---|---|---|\n"
-	for _, row := range slices.SortedFunc(maps.Keys(usedBy), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+	for _, row := range slices.SortedFunc(maps.Keys(usedBy), func(a, b [2]string) int {
+		return slices.Compare(a[:], b[:])
+	}) {
 		page += fmt.Sprintf("| %s | %s | %s |\n", row[0], strings.Join(usedBy[row], ", "), row[1])
 	}
 	return page

@@ -3,64 +3,59 @@ package main
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/instancesnapshot"
 )
 
-// snapshotClient is an API client with the workflows for instance snapshots, which report their steps on standard error.
+// snapshotClient is an API client with the workflows for instance snapshots, which report their steps on standard
+// error.
 type snapshotClient struct {
 	instancesnapshot.Client
-	api *awsClient
+	api *cli.API
 }
 
-func newSnapshotClient(cmd *cobra.Command) (*snapshotClient, error) {
-	api, err := newAWSClient(cmd)
-	if err != nil {
-		return nil, err
-	}
-	return &snapshotClient{instancesnapshot.Client{API: api.Client, Progress: progressOf(cmd)}, api}, nil
+// onSnapshots makes a command run with a snapshotClient.
+func onSnapshots(c *cobra.Command, run func(*cobra.Command, *snapshotClient, []string) error) *cobra.Command {
+	return cli.OnAPI(c, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		return run(cmd, newSnapshotClient(cmd, api), args)
+	})
+}
+
+func newSnapshotClient(cmd *cobra.Command, api *cli.API) *snapshotClient {
+	return &snapshotClient{instancesnapshot.Client{API: api.Client, Progress: cli.Steps(cmd)}, api}
 }
 
 func snapshotCommand() *cobra.Command {
-	var remove, yes, noWait bool
-	c := &cobra.Command{
+	var remove, noWait bool
+	c := onSnapshots(&cobra.Command{
 		Use: "snapshot INSTANCE [NAME]", Short: "Take or delete a snapshot of an instance", Args: cobra.RangeArgs(1, 2),
 		Long: "Save all volumes of an instance at one moment, without stopping it. The default name is the time in UTC.\n" +
 			"`mica snapshots` lists the snapshots. `mica rollback` and `mica clone` restore them.",
 		Example: "  mica snapshot web before-upgrade\n" +
 			"  mica snapshot web before-upgrade --delete",
 		ValidArgsFunction: completeInstanceAndSnapshot,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := newSnapshotClient(cmd)
-			if err != nil {
-				return err
-			}
-			name := strings.Join(args[1:], "")
-			if remove {
-				return c.deleteNamed(cmd, args[0], name, yes)
-			}
-			return c.take(cmd, args[0], name, noWait)
-		},
-	}
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		name := strings.Join(args[1:], "")
+		if remove {
+			return c.deleteNamed(cmd, args[0], name)
+		}
+		return c.take(cmd, args[0], name, noWait)
+	})
 	c.Flags().BoolVar(&remove, "delete", false, "delete the snapshot; this also works after the instance is terminated")
-	c.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	c.Flags().BoolVar(&noWait, "no-wait", false, "do not wait until the snapshot is complete")
-	clientFlags(c)
-	return c
+	return cli.WithYes(c, "")
 }
 
 func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait bool) error {
-	i, err := c.api.findInstance(cmd.Context(), instance)
+	i, err := c.api.FindInstance(cmd.Context(), instance)
 	if err != nil {
 		return err
 	}
@@ -69,7 +64,7 @@ func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait 
 		return err
 	}
 	if noWait {
-		fmt.Fprintf(cmd.OutOrStdout(), "Began the snapshot %s of %s. `mica snapshots` shows its progress.\n", id, instance)
+		cli.Printf(cmd, "Began the snapshot %s of %s. `mica snapshots` shows its progress.\n", id, instance)
 		return nil
 	}
 	s, err := c.Wait(cmd.Context(), id)
@@ -79,11 +74,12 @@ func (c *snapshotClient) take(cmd *cobra.Command, instance, name string, noWait 
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "Created the snapshot %q of %s (%s, %s).\n", s.Name, instance, s.ID, counted(len(s.Disks), "volume"))
+	cli.Printf(cmd, "Created the snapshot %q of %s (%s, %s).\n",
+		s.Name, instance, s.ID, cli.Counted(len(s.Disks), "volume"))
 	return nil
 }
 
-func (c *snapshotClient) deleteNamed(cmd *cobra.Command, instance, name string, yes bool) error {
+func (c *snapshotClient) deleteNamed(cmd *cobra.Command, instance, name string) error {
 	if name == "" {
 		return errors.New("name the snapshot to delete: mica snapshot INSTANCE NAME --delete")
 	}
@@ -95,15 +91,11 @@ func (c *snapshotClient) deleteNamed(cmd *cobra.Command, instance, name string, 
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "The snapshot %q of %s (%s) will be deleted. This cannot be undone.\n", s.Name, instance, s.Instance)
-	if err := askToProceed(cmd, yes, "Delete it?"); err != nil {
+	cmd.PrintErrf("The snapshot %q of %s (%s) will be deleted. This cannot be undone.\n", s.Name, instance, s.Instance)
+	if err := cli.AskToProceed(cmd, "Delete it?"); err != nil {
 		return err
 	}
-	if err := c.Delete(cmd.Context(), s.ID); err != nil {
-		return err
-	}
-	fmt.Fprintf(cmd.OutOrStdout(), "Deleted the snapshot %q.\n", s.Name)
-	return nil
+	return cli.Report(cmd, c.Delete(cmd.Context(), s.ID), "Deleted the snapshot %q.\n", s.Name)
 }
 
 // listedSnapshot is a snapshot whose InstanceName is current, unless the instance is terminated.
@@ -112,7 +104,8 @@ type listedSnapshot struct {
 	Terminated bool `json:"instance_terminated"`
 }
 
-// listed returns the snapshots of the instances with a name or ID, including terminated instances. An empty name means all.
+// listed returns the snapshots of the instances with a name or ID, including terminated instances. An empty name means
+// all.
 func (c *snapshotClient) listed(ctx context.Context, name string) ([]listedSnapshot, error) {
 	all, err := c.List(ctx, "")
 	if err != nil {
@@ -134,7 +127,7 @@ func (c *snapshotClient) listed(ctx context.Context, name string) ([]listedSnaps
 		}
 	}
 	if name != "" && len(out) == 0 { // a mistyped name is an error, not an empty list
-		_, err = c.api.findInstance(ctx, name)
+		_, err = c.api.FindInstance(ctx, name)
 	}
 	return out, err
 }
@@ -149,12 +142,15 @@ func pickSnapshot(all []listedSnapshot, instance, name string) (*instancesnapsho
 	case 1:
 		return found[0].Snapshot, nil
 	}
-	return nil, fmt.Errorf("%d snapshots of instances named %s are named %q; specify the ID that `mica snapshots` shows", len(found), instance, name)
+	return nil, fmt.Errorf("%d snapshots of instances named %s are named %q; "+
+		"specify the ID that `mica snapshots` shows", len(found), instance, name)
 }
 
 // instanceAndSnapshot returns the IDs of an instance and of its snapshot with a name. An empty name gives an empty ID.
-func (c *snapshotClient) instanceAndSnapshot(ctx context.Context, instance, name string) (instanceID, snapshotID string, err error) {
-	i, err := c.api.findInstance(ctx, instance)
+func (c *snapshotClient) instanceAndSnapshot(
+	ctx context.Context, instance, name string,
+) (instanceID, snapshotID string, err error) {
+	i, err := c.api.FindInstance(ctx, instance)
 	if err != nil {
 		return "", "", err
 	}
@@ -173,68 +169,46 @@ func (c *snapshotClient) instanceAndSnapshot(ctx context.Context, instance, name
 }
 
 func snapshotsCommand() *cobra.Command {
-	var asJSON bool
-	c := &cobra.Command{
+	return cli.WithCompactJSON(onSnapshots(&cobra.Command{
 		Use: "snapshots [INSTANCE]", Short: "List the snapshots of instances", Args: cobra.MaximumNArgs(1),
-		Long:              "List the snapshots of one instance or of all instances, newest first. Snapshots remain when their instance is terminated.",
-		Example:           "  mica snapshots web",
-		ValidArgsFunction: completeInstance,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			c, err := newSnapshotClient(cmd)
-			if err != nil {
-				return err
-			}
-			all, err := c.listed(cmd.Context(), strings.Join(args, ""))
-			if err != nil {
-				return err
-			}
-			if asJSON {
-				return json.NewEncoder(cmd.OutOrStdout()).Encode(all)
-			}
-			printSnapshots(cmd, all)
-			return nil
-		},
-	}
-	c.Flags().BoolVar(&asJSON, "json", false, "print the output as JSON")
-	clientFlags(c)
-	return c
+		Long:    "List the snapshots of one instance or of all instances, newest first. Snapshots remain when their instance is terminated.",
+		Example: "  mica snapshots web",
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		all, err := c.listed(cmd.Context(), strings.Join(args, ""))
+		return cli.Result(cmd, all, err, func() { printSnapshots(cmd, all) })
+	}))
 }
 
 func printSnapshots(cmd *cobra.Command, all []listedSnapshot) {
-	t := newTable(cmd)
-	t.AppendHeader(table.Row{"instance", "name", "id", "created", "volumes", "size", "state"})
-	for _, s := range all {
-		instance, state := s.InstanceName, withReason(s.State, s.Reason)
+	header := cli.Row{"instance", "name", "id", "created", "volumes", "size", "state"}
+	cli.Table(cmd, all, header, func(s listedSnapshot) cli.Row {
+		instance, state := s.InstanceName, cli.WithReason(s.State, s.Reason)
 		if s.Terminated {
 			instance += " (terminated)"
 		}
 		if s.State == instancesnapshot.Pending {
 			state = fmt.Sprintf("%s, %d%%", s.State, s.Percent)
 		}
-		t.AppendRow(table.Row{instance, s.Name, s.ID, utc(s.Created), len(s.Disks), fmt.Sprintf("%d GiB", s.GiB()), state})
-	}
-	t.Render()
+		return cli.Row{instance, s.Name, s.ID, cli.UTC(s.Created), len(s.Disks), fmt.Sprintf("%d GiB", s.GiB()), state}
+	})
 }
 
-// completeInstanceAndSnapshot completes the first argument with instances, and the second with that instance's snapshots.
+// completeInstanceAndSnapshot completes the first argument with instances, and the second with that instance's
+// snapshots.
 func completeInstanceAndSnapshot(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	if len(args) != 1 {
-		return completeInstance(cmd, args, typed)
+	if len(args) == 0 {
+		return instanceNames.Complete(cmd, args, typed)
 	}
-	return completeSnapshot(cmd, args, typed)
+	return completeSnapshot(cmd, cli.Either(len(args) == 1, args, nil), typed)
 }
 
 // completeSnapshot completes the snapshots of the instance in the first argument.
-func completeSnapshot(cmd *cobra.Command, args []string, _ string) (names []string, _ cobra.ShellCompDirective) {
-	c, err := newSnapshotClient(cmd)
-	if err != nil || len(args) == 0 {
+func completeSnapshot(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	if len(args) == 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	ctx, cancel := context.WithTimeout(cmd.Context(), 2*time.Second)
-	defer cancel()
-	all, _ := c.listed(ctx, args[0]) // a shell has no place to show an error
-	for _, s := range all {
-		names = append(names, s.Name)
-	}
-	return names, cobra.ShellCompDirectiveNoFileComp
+	return cli.NamesFrom(func(cmd *cobra.Command, api *cli.API) []string {
+		all, _ := newSnapshotClient(cmd, api).listed(cmd.Context(), args[0])
+		return cli.Map(all, func(s listedSnapshot) string { return s.Name })
+	}).Complete(cmd, args, "")
 }

@@ -8,14 +8,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/internal/base/atomicfile"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/cli"
 )
 
 type sshOptions struct {
@@ -39,11 +41,13 @@ func sshCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error { return logIn(cmd, o, args[0], args[1:]) },
 	}
 	c.Flags().StringVarP(&o.user, "login", "l", "", "`user` to log in as (default: the image's login user, or debian)")
-	c.Flags().StringVarP(&o.identity, "identity", "i", "", "private key `file` (default: the key in ~/.ssh that mica launch used)")
-	c.Flags().BoolVar(&o.tunnel, "tunnel", false, "connect through an Instance Connect Endpoint even if the instance has a public address")
-	c.Flags().DurationVar(&o.wait, "wait", 5*time.Minute, "how long to wait for the SSH server of an instance that has just started")
-	clientFlags(c)
-	return c
+	c.Flags().StringVarP(&o.identity, "identity", "i", "",
+		"private key `file` (default: the key in ~/.ssh that mica launch used)")
+	c.Flags().BoolVar(&o.tunnel, "tunnel", false,
+		"connect through an Instance Connect Endpoint even if the instance has a public address")
+	c.Flags().DurationVar(&o.wait, "wait", 5*time.Minute,
+		"how long to wait for the SSH server of an instance that has just started")
+	return cli.WithProfile(c)
 }
 
 // logIn replaces this process with ssh. rest follows the destination on ssh's command line.
@@ -55,14 +59,16 @@ func logIn(cmd *cobra.Command, o sshOptions, name string, rest []string) error {
 	if err != nil {
 		return err
 	}
+
 	home, err := os.UserHomeDir()
 	if err != nil {
 		return err
 	}
 	known := filepath.Join(home, ".ssh", "known_hosts_mica")
-	if err := t.trustConsole(cmd.Context(), known); err != nil {
+	if err := t.trustConsole(cmd, known); err != nil {
 		return err
 	}
+
 	argv := t.command(o, known)
 	path, err := exec.LookPath(argv[0])
 	if err != nil {
@@ -75,14 +81,15 @@ func logIn(cmd *cobra.Command, o sshOptions, name string, rest []string) error {
 			return err
 		}
 	}
-	return syscall.Exec(path, slices.Concat(argv, []string{t.address}, rest), os.Environ())
+	return replaceProcess(path, slices.Concat(argv, []string{t.address}, rest))
 }
 
-// command returns ssh's command line, up to the destination. Host keys are stored by instance ID, because addresses move
-// from one instance to another.
+// command returns ssh's command line, up to the destination. Host keys are stored by instance ID, because addresses
+// move from one instance to another.
 func (t *sshTarget) command(o sshOptions, knownHosts string) []string {
 	argv := []string{
-		"ssh", "-l", cmp.Or(o.user, t.user, "debian"), "-o", "HostKeyAlias=" + t.id, "-o", "CheckHostIP=no", "-o", "HashKnownHosts=no",
+		"ssh", "-l", cmp.Or(o.user, t.user, "debian"), "-o", "HostKeyAlias=" + t.id, "-o", "CheckHostIP=no", "-o",
+		"HashKnownHosts=no",
 		"-o", "UserKnownHostsFile=\"" + knownHosts + "\"", "-o", "StrictHostKeyChecking=accept-new",
 	}
 	if identity := cmp.Or(o.identity, identityFor(t.keyName)); identity != "" {
@@ -99,13 +106,12 @@ func (t *sshTarget) command(o sshOptions, knownHosts string) []string {
 
 // trustConsole adds the host keys on the instance's console to a known_hosts file. If the console shows no keys, ssh
 // learns a key from the guest.
-func (t *sshTarget) trustConsole(ctx context.Context, path string) error {
+func (t *sshTarget) trustConsole(cmd *cobra.Command, path string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-	defer cancel()
-	differs, err := learnKeys(path, t.id, t.hostKeys(ctx))
+	defer cli.Limit(cmd, 10*time.Second)()
+	differs, err := learnKeys(path, t.id, t.hostKeys())
 	if differs {
 		fmt.Fprintf(os.Stderr, "mica: the console of %s shows a different host key than the one in %s. "+
 			"Unless the instance's host keys were regenerated, someone may be intercepting the connection. "+
@@ -139,4 +145,49 @@ func learnKeys(path, instance string, keys []string) (differs bool, err error) {
 		text += instance + " " + k + "\n"
 	}
 	return false, atomicfile.Write(path, []byte(text), 0o600)
+}
+
+// bootTime is how long after its start an instance may still be booting. It allows for emulated guests.
+const bootTime = 15 * time.Minute
+
+// stillBooting matches what ssh prints while a guest has no network, has no SSH server, or does not allow logins yet.
+var stillBooting = regexp.MustCompile(`Connection (refused|closed|reset)|timed out|No route to host|System is booting up`)
+
+// isBooting reports whether the output of a failed ssh suggests that a later attempt can succeed.
+func isBooting(output string) bool {
+	if strings.Contains(output, "mica: ") { // from mica tunnel
+		return strings.Contains(output, "ConnectionFailed")
+	}
+	return stillBooting.MatchString(output)
+}
+
+// awaitSSH waits until the guest accepts or refuses a login. It probes with ssh itself, so that the probe takes the
+// same route as the login. argv is ssh's command line up to the destination.
+func awaitSSH(cmd *cobra.Command, t *sshTarget, argv []string, limit time.Duration) error {
+	ctx, cancel := context.WithTimeout(cmd.Context(), limit)
+	defer cancel()
+	args := slices.Concat(argv[1:],
+		[]string{"-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "-o", "ControlMaster=no", t.address, "true"})
+	last := "no answer"
+	for first := true; ctx.Err() == nil; first = false {
+		probe := exec.CommandContext(ctx, argv[0], args...)
+		probe.WaitDelay = time.Second
+		out, err := probe.CombinedOutput()
+		if ctx.Err() != nil {
+			break
+		}
+		if last = strings.TrimSpace(string(out)); err == nil || !isBooting(last) {
+			return nil // the real login reports any other failure
+		}
+		if first {
+			cmd.PrintErrf("Waiting for the SSH server of %s at %s...\n", t.id, t.address)
+		}
+		backoff.Sleep(ctx, time.Second) // the loop checks the context
+	}
+	if err := cmd.Context().Err(); err != nil {
+		return err
+	}
+	return fmt.Errorf("%s did not accept an SSH connection within %s: %s\nCheck that its security group allows port "+
+		"22, and that the guest has booted. If this machine has no route to %s, try --tunnel",
+		t.id, limit, cli.Printable(last), t.address)
 }

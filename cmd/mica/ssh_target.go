@@ -4,8 +4,6 @@ import (
 	"context"
 	"encoding/base64"
 	"fmt"
-	"net/http"
-	"net/url"
 	"os"
 	"os/exec"
 	"strings"
@@ -13,14 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/micacloud/mica/controlplane/adminapi"
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/compute/publisher"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/operator"
-	"github.com/micacloud/mica/netplane/plan"
 )
 
 // sshTarget is a running instance and the way to reach it.
@@ -31,16 +28,16 @@ type sshTarget struct {
 	namespace         string // the network namespace to run ssh in, or empty
 	proxy             string // ssh's ProxyCommand, or empty
 	// hostKeys returns the keys on the console. It returns none if the console cannot be read.
-	hostKeys func(context.Context) []string
+	hostKeys func() []string
 }
 
 // findSSHTarget looks for an instance in the caller's account. For root on a server, it then looks in all accounts and
 // regions, whatever keys the environment has, unless a flag names a cloud.
 func findSSHTarget(cmd *cobra.Command, name string, tunnel bool) (*sshTarget, error) {
 	var own *gen.Instance
-	c, err := newAWSClient(cmd)
+	c, err := cli.NewAPI(cmd)
 	if err == nil {
-		own, err = c.findInstance(cmd.Context(), name)
+		own, err = c.FindInstance(cmd.Context(), name)
 	}
 	if err == nil && client.State(own) == "pending" {
 		if own, err = c.Await(cmd.Context(), own, "running", "pending"); err != nil {
@@ -49,62 +46,59 @@ func findSSHTarget(cmd *cobra.Command, name string, tunnel bool) (*sshTarget, er
 	}
 	if err == nil {
 		name = *own.InstanceId
-	} else if choseCloudByFlag(cmd) {
+	} else if cli.ChoseCloudByFlag(cmd) {
 		return nil, err
 	}
-	var e *adminapi.Explanation
-	admin, adminErr := newAdminClient(cmd)
-	if adminErr == nil {
-		e, adminErr = admin.explain(cmd.Context(), name)
-	}
+
+	e, adminErr := cli.Get[*operator.Explanation](cmd, cli.Path("/v1/instances", name))
 	switch {
 	case adminErr == nil:
-		if err != nil && c != nil && !isLocalOperator(cmd, c) {
-			fmt.Fprintf(cmd.ErrOrStderr(), "Using %s on this server, because the lookup at %s failed: %v\n", e.Instance.ID, c.endpoint, err)
+		if err != nil && c != nil && !c.IsLocalOperator(cmd) {
+			cmd.PrintErrf("Using %s on this server, because the lookup at %s failed: %v\n",
+				e.Instance.ID, c.Endpoint, err)
 		}
-		return admin.sshTarget(cmd, e, tunnel)
+		return serverTarget(cmd, e, tunnel)
 	case err == nil:
-		return c.sshTarget(cmd, own, tunnel) // the instance is not in this machine's cloud
-	case isNoServer(adminErr):
+		return apiTarget(cmd, c, own, tunnel) // the instance is not in this machine's cloud
+	case operator.IsNoServer(adminErr):
 		return nil, err
 	}
 	return nil, adminErr
 }
 
-// explain returns all that the server knows about an instance of any account.
-func (c *adminClient) explain(ctx context.Context, name string) (*adminapi.Explanation, error) {
-	var e adminapi.Explanation
-	return &e, c.do(ctx, http.MethodGet, "/v1/instances/"+url.PathEscape(name), nil, &e)
-}
-
-func (c *adminClient) sshTarget(cmd *cobra.Command, e *adminapi.Explanation, tunnel bool) (*sshTarget, error) {
+// serverTarget returns the way to an instance of any account, from what the server on this machine knows.
+func serverTarget(cmd *cobra.Command, e *operator.Explanation, tunnel bool) (*sshTarget, error) {
 	i := e.Instance
 	if i.State != "running" {
 		return nil, notRunning(i.ID, i.State)
 	}
 	if len(e.Interfaces) > 0 && e.Interfaces[0].LAN != "" {
-		return nil, fmt.Errorf("%s is only on a LAN, where Mica does not know its address; look up the MAC address %s in your router, "+
-			"or use `mica console`", i.ID, e.Interfaces[0].MAC)
+		return nil, fmt.Errorf("%s is only on a LAN, where Mica does not know its address; "+
+			"look up the MAC address %s in your router, or use `mica console`", i.ID, e.Interfaces[0].MAC)
 	}
 	t := &sshTarget{id: i.ID, user: e.LoginUser, keyName: i.KeyName, address: i.PublicIP}
 	if e.Record != nil {
 		t.started = e.Record.LaunchTime
 		t.preferUser(e.Record.Tags[model.TagLoginUser])
 	}
-	t.hostKeys = func(ctx context.Context) []string {
-		var on adminapi.HostKeys
-		_ = c.do(ctx, http.MethodGet, "/v1/instances/"+i.ID+"/host-keys", nil, &on)
+	t.hostKeys = func() []string {
+		on, _ := cli.Get[operator.HostKeys](cmd, cli.Path("/v1/instances", i.ID, "host-keys"))
 		return on.Keys
 	}
 	if t.address != "" && !tunnel {
 		return t, nil
 	}
-	namespace := plan.NamespaceName(c.cfg.NamePrefix, i.VPC)
+
+	server, err := cli.FindServer(cmd)
+	if err != nil {
+		return nil, err
+	}
 	if len(e.Interfaces) == 0 {
 		return t, t.useTunnel(cmd, i.PrivateIP)
 	}
-	switch primary := e.Interfaces[0]; {
-	case !tunnel && hasLink(cmd.Context(), namespace, plan.TapName(c.cfg.NamePrefix, primary.ID)):
+	primary := e.Interfaces[0]
+	switch namespace, link := server.LinkOf(i.VPC, primary.ID); {
+	case !tunnel && hasLink(cmd.Context(), namespace, link):
 		t.address, t.namespace = primary.PrivateIP.String(), namespace
 	case !primary.IPv6Only():
 		return t, t.useTunnel(cmd, i.PrivateIP)
@@ -124,17 +118,19 @@ func hasLink(ctx context.Context, namespace, link string) bool {
 	return exec.CommandContext(ctx, "ip", "-netns", namespace, "link", "show", "dev", link).Run() == nil
 }
 
-func (c *awsClient) sshTarget(cmd *cobra.Command, i *gen.Instance, tunnel bool) (*sshTarget, error) {
+// apiTarget returns the way to an instance of the caller's account.
+func apiTarget(cmd *cobra.Command, c *cli.API, i *gen.Instance, tunnel bool) (*sshTarget, error) {
 	if client.State(i) != "running" {
 		return nil, notRunning(*i.InstanceId, client.State(i))
 	}
 	t := &sshTarget{
-		id: *i.InstanceId, user: c.loginUser(cmd.Context(), *i.ImageId), keyName: ptr.Val(i.KeyName),
+		id: *i.InstanceId, user: loginUser(cmd.Context(), c, *i.ImageId), keyName: ptr.Val(i.KeyName),
 		started: ptr.Val(i.LaunchTime), address: ptr.Val(i.PublicIpAddress),
 	}
 	t.preferUser(client.Tag(i.Tags, model.TagLoginUser))
-	t.hostKeys = func(ctx context.Context) []string {
-		out, _ := client.Do(ctx, c.Client, &gen.GetConsoleOutputRequest{InstanceId: i.InstanceId, Latest: new(true)})
+	t.hostKeys = func() []string {
+		out, _ := client.Do(cmd.Context(), c.Client,
+			&gen.GetConsoleOutputRequest{InstanceId: i.InstanceId, Latest: new(true)})
 		text, _ := base64.StdEncoding.DecodeString(ptr.Val(out.Output))
 		return operator.HostKeysOn(text)
 	}
@@ -148,7 +144,7 @@ func (c *awsClient) sshTarget(cmd *cobra.Command, i *gen.Instance, tunnel bool) 
 		t.address = *i.Ipv6Address
 		return t, nil
 	}
-	if _, err := c.connectEndpoint(cmd.Context(), ptr.Val(i.VpcId)); err != nil {
+	if _, err := connectEndpoint(cmd.Context(), c, ptr.Val(i.VpcId)); err != nil {
 		if t.address == "" {
 			err = fmt.Errorf("%s has no public address, and %w", client.Label(i), err)
 		}
@@ -167,7 +163,7 @@ func (t *sshTarget) preferUser(tagged string) {
 // useTunnel makes ssh connect through `mica tunnel`.
 func (t *sshTarget) useTunnel(cmd *cobra.Command, privateIP string) error {
 	program, err := os.Executable()
-	t.address, t.proxy = privateIP, strings.ReplaceAll(commandLine(cmd, program, "tunnel", t.id), "%", "%%")
+	t.address, t.proxy = privateIP, strings.ReplaceAll(cli.CommandLine(cmd, program, "tunnel", t.id), "%", "%%")
 	return err
 }
 
@@ -177,7 +173,8 @@ func isIPv6Only(i *gen.Instance) bool {
 }
 
 func noIPv6Tunnel(name string) error {
-	return fmt.Errorf("%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; connect to its IPv6 address", name)
+	return fmt.Errorf("%s is in an IPv6-only subnet, and instance connect endpoints carry only IPv4; "+
+		"connect to its IPv6 address", name)
 }
 
 func notRunning(id, state string) error {
@@ -185,8 +182,8 @@ func notRunning(id, state string) error {
 }
 
 // loginUser returns an image's login user, or "" if it is unknown or the caller may not describe the image.
-func (c *awsClient) loginUser(ctx context.Context, image string) string {
-	found, _ := c.images(ctx, &gen.DescribeImagesRequest{ImageIds: []string{image}})
+func loginUser(ctx context.Context, c *cli.API, image string) string {
+	found, _ := c.Images(ctx, &gen.DescribeImagesRequest{ImageIds: []string{image}})
 	if len(found) == 0 {
 		return ""
 	}

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -32,4 +34,47 @@ func TestWhatIsUpgradedNext(t *testing.T) {
 	next("can roll back until")
 	u.InForce = 2
 	next("finished")
+}
+
+func TestBackupFile(t *testing.T) {
+	dir, now := t.TempDir(), time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
+	for path, want := range map[string]string{
+		dir:                     filepath.Join(dir, "mica-20260102T030405Z.backup"),
+		filepath.Join(dir, "x"): filepath.Join(dir, "x"),
+	} {
+		if got := backupFile(path, now); got != want {
+			t.Errorf("%s: %s", path, got)
+		}
+	}
+	if _, err := newestBackup(dir); err == nil {
+		t.Error("an empty folder has a backup")
+	}
+	for _, name := range []string{
+		"mica-20260102T030405Z.backup", "mica-20251231T235959Z.backup", "mica-20270101T000000Z.backup.part", "notes",
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, path := range []string{dir, filepath.Join(dir, "mica-20260102T030405Z.backup")} {
+		if got, err := newestBackup(path); err != nil || got != filepath.Join(dir, "mica-20260102T030405Z.backup") {
+			t.Errorf("of %s: %s, %v", path, got, err)
+		}
+	}
+}
+
+// A server that was removed is told so, and not to recover the cluster on its own.
+func TestARemovedServerIsNotToldToRecover(t *testing.T) {
+	o := cluster.Overview{Answered: "server-1", Voters: 3, Answer: 1, Servers: []cluster.Seen{
+		{ID: "server-1", Voter: true, Healthy: true}, {ID: "server-2", Voter: true, Err: "no answer"},
+		{ID: "server-3", Voter: true, Err: "no answer"},
+	}}
+	if err := headless(&o); err == nil || !strings.Contains(err.Error(), "mica cluster recover") {
+		t.Errorf("with silent servers: %v", err)
+	}
+	o.Servers[2].Err = "remote error: tls: bad certificate"
+	if err := headless(&o); err == nil || !strings.Contains(err.Error(), "was removed") ||
+		strings.Contains(err.Error(), "recover") {
+		t.Errorf("refused by another: %v", err)
+	}
 }

@@ -14,12 +14,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/recipe"
 	"github.com/micacloud/mica/internal/crypto/vpnca"
@@ -41,7 +40,6 @@ func vpnCommand() *cobra.Command {
 	c.AddCommand(vpnAddCommand(), vpnListCommand(), vpnRevokeCommand(), vpnRemoveCommand())
 	for _, sub := range c.Commands() {
 		sub.Flags().String("vpc", "", "`ID` of the VPC (default: the only VPC with a VPN, or else the default VPC)")
-		clientFlags(sub)
 	}
 	return c
 }
@@ -49,38 +47,44 @@ func vpnCommand() *cobra.Command {
 func vpnAddCommand() *cobra.Command {
 	var options vpnOptions
 	var output, remote string
-	c := &cobra.Command{
+	c := cli.OnAPI(&cobra.Command{
 		Use: "add NAME", Short: "Write an OpenVPN profile for a new client", Args: cobra.ExactArgs(1),
 		Long: "Issue a certificate for a client, and write it with the endpoint's configuration to NAME.ovpn. The first client\n" +
 			"of a VPC also creates the endpoint, with a rule that authorizes the whole VPC. Only traffic for the VPC uses\n" +
 			"the tunnel. Instances' security groups must allow the endpoint's security group or the VPC's addresses.",
 		Example: "  mica vpn add laptop\n" +
 			"  mica vpn add phone --remote home.example.com:1194",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return addVPNClient(cmd, args[0], cmp.Or(output, args[0]+".ovpn"), remote, options)
-		},
-	}
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		return addVPNClient(cmd, api, args[0], cmp.Or(output, args[0]+".ovpn"), remote, options)
+	})
 	c.Flags().StringVarP(&output, "output", "o", "", "`file` to write, or - for standard output (default: NAME.ovpn)")
-	c.Flags().StringVar(&remote, "remote", "", "`HOST:PORT` that your router forwards to the endpoint (default: the endpoint's address)")
-	c.Flags().StringVar(&options.subnet, "subnet", "", "for a new endpoint: `ID` of its subnet (default: the VPC's first)")
-	c.Flags().StringVar(&options.group, "security-group", "", "for a new endpoint: `ID` of its security group (default: the VPC's default group)")
-	c.Flags().StringVar(&options.clients, "client-cidr", "", "for a new endpoint: `block` of the clients' addresses (default: "+vpnClientBlocks[0]+")")
-	c.Flags().StringVar(&options.protocol, "protocol", "", "for a new endpoint: `protocol`, udp with port 1194 or tcp with port 443 (default: udp)")
+	c.Flags().StringVar(&remote, "remote", "",
+		"`HOST:PORT` that your router forwards to the endpoint (default: the endpoint's address)")
+	c.Flags().StringVar(&options.subnet, "subnet", "",
+		"for a new endpoint: `ID` of its subnet (default: the VPC's first)")
+	c.Flags().StringVar(&options.group, "security-group", "",
+		"for a new endpoint: `ID` of its security group (default: the VPC's default group)")
+	c.Flags().StringVar(&options.clients, "client-cidr", "",
+		"for a new endpoint: `block` of the clients' addresses (default: "+vpnClientBlocks[0]+")")
+	c.Flags().StringVar(&options.protocol, "protocol", "",
+		"for a new endpoint: `protocol`, udp with port 1194 or tcp with port 443 (default: udp)")
 	return c
 }
 
-func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOptions) error {
+func addVPNClient(cmd *cobra.Command, api *cli.API, name, output, remote string, options vpnOptions) error {
 	if !vpnClientName.MatchString(name) {
 		return fmt.Errorf("invalid name %q: use up to 64 letters, digits and the characters . _ @ -", name)
 	}
 	host, port, _ := net.SplitHostPort(remote) // both are empty if it is invalid
-	if number, _ := strconv.ParseUint(port, 10, 16); remote != "" && (!vpnRemoteHost.MatchString(host) || number == 0 || strconv.FormatUint(number, 10) != port) {
+	if number, _ := strconv.ParseUint(port, 10, 16); remote != "" &&
+		(!vpnRemoteHost.MatchString(host) || number == 0 || strconv.FormatUint(number, 10) != port) {
 		return fmt.Errorf("invalid --remote %q: expected HOST:PORT, such as home.example.com:1194", remote)
 	}
 	if _, err := os.Lstat(output); output != "-" && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s exists already; remove it, or name another file with --output", output)
 	}
-	v, err := findOrCreateVPN(cmd, options)
+
+	v, err := findOrCreateVPN(cmd, api, options)
 	if err != nil {
 		return err
 	}
@@ -94,6 +98,7 @@ func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOp
 	if remote != "" {
 		text = vpnRemoteLine.ReplaceAllLiteralString(text, "remote "+host+" "+port)
 	}
+
 	certificate, err := v.issue(ctx, name)
 	if err != nil {
 		return err
@@ -102,7 +107,7 @@ func addVPNClient(cmd *cobra.Command, name, output, remote string, options vpnOp
 		return errors.Join(err, v.deleteParameter(ctx, v.clientParameter(certificate.Serial))) // nobody has the key
 	}
 	if why := v.unavailable(); why != "" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "The endpoint %s accepts no clients now. %s\n", *v.ClientVpnEndpointId, why)
+		cmd.PrintErrf("The endpoint %s accepts no clients now. %s\n", *v.ClientVpnEndpointId, why)
 	}
 	return nil
 }
@@ -112,49 +117,37 @@ func writeVPNProfile(cmd *cobra.Command, file, profile string) error {
 		_, err := fmt.Fprint(cmd.OutOrStdout(), profile)
 		return err
 	}
-	uid, gid := -1, -1
-	if u := sudoUser(); u != nil {
-		uid, _ = strconv.Atoi(u.Uid) // IDs are numbers on Linux
-		gid, _ = strconv.Atoi(u.Gid)
-	}
-	if err := writeNewFile(file, []byte(profile), uid, gid); err != nil {
-		return err
-	}
-	fmt.Fprintf(cmd.OutOrStdout(), "Wrote %s. It contains the client's private key.\n"+
+	err := cli.WriteNewFile(file, []byte(profile), cli.SudoUser())
+	return cli.Report(cmd, err, "Wrote %s. It contains the client's private key.\n"+
 		"Import it into an OpenVPN client, or run `sudo openvpn --config %[1]s`.\n", file)
-	return nil
 }
 
 func vpnListCommand() *cobra.Command {
-	return withJSON(&cobra.Command{
+	return cli.WithJSON(cli.OnAPI(&cobra.Command{
 		Use: "ls", Aliases: []string{"list"}, Short: "List the clients of a VPN", Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			v, err := findVPN(cmd)
-			if errors.Is(err, errNoVPN) && wantsJSON(cmd) {
-				return printList[vpnClient](cmd, nil)
-			} else if err != nil {
-				return err
-			}
-			clients, err := v.clients(cmd.Context())
-			if err != nil {
-				return err
-			}
-			if err := v.addConnections(cmd.Context(), clients); err != nil {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Connections are not shown: %v\n", err)
-			}
-			if wantsJSON(cmd) {
-				return printList(cmd, clients)
-			}
-			t := newTable(cmd)
-			t.AppendHeader(table.Row{"Name", "Added", "Certificate", "Connected as"})
-			for _, c := range clients {
-				state := map[bool]string{false: "valid", true: "revoked"}[c.Revoked]
-				t.AppendRow(table.Row{printable(c.Name), c.Added.Format(time.DateOnly), state, printable(strings.Join(c.Addresses, " "))})
-			}
-			t.Render()
-			return nil
-		},
-	})
+	}, func(cmd *cobra.Command, api *cli.API, _ []string) error {
+		v, err := vpnOf(cmd.Context(), api, cli.String(cmd, "vpc"))
+		if errors.Is(err, errNoVPN) && cli.WantsJSON(cmd) {
+			return cli.PrintJSON(cmd, []vpnClient{})
+		} else if err != nil {
+			return err
+		}
+		clients, err := v.clients(cmd.Context())
+		if err != nil {
+			return err
+		}
+		if err := v.addConnections(cmd.Context(), clients); err != nil {
+			cmd.PrintErrf("Connections are not shown: %v\n", err)
+		}
+
+		return cli.Result(cmd, clients, nil, func() {
+			cli.Table(cmd, clients, cli.Row{"Name", "Added", "Certificate", "Connected as"}, func(c vpnClient) cli.Row {
+				state := cli.Either(c.Revoked, "revoked", "valid")
+				return cli.Row{cli.Printable(c.Name), c.Added.Format(time.DateOnly), state,
+					cli.Printable(strings.Join(c.Addresses, " "))}
+			})
+		})
+	}))
 }
 
 // addConnections fills in the addresses of the clients that are connected.
@@ -171,47 +164,34 @@ func (v *vpn) addConnections(ctx context.Context, clients []vpnClient) error {
 }
 
 func vpnRevokeCommand() *cobra.Command {
-	return &cobra.Command{
+	return cli.OnAPI(&cobra.Command{
 		Use: "revoke NAME", Short: "Revoke a client's certificate", Args: cobra.ExactArgs(1),
 		Long:    "Revoke the certificate of a client, which ends its connections. The other clients reconnect by themselves.",
 		Example: "  mica vpn revoke laptop",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			v, err := findVPN(cmd)
-			if err != nil {
-				return err
-			}
-			if err := v.revoke(cmd.Context(), args[0]); err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Revoked %s.\n", args[0])
-			return nil
-		},
-	}
+	}, func(cmd *cobra.Command, api *cli.API, args []string) error {
+		v, err := vpnOf(cmd.Context(), api, cli.String(cmd, "vpc"))
+		if err != nil {
+			return err
+		}
+		return cli.Report(cmd, v.revoke(cmd.Context(), args[0]), "Revoked %s.\n", args[0])
+	})
 }
 
 func vpnRemoveCommand() *cobra.Command {
-	var yes bool
-	c := &cobra.Command{
+	return cli.WithYes(cli.OnAPI(&cobra.Command{
 		Use: "rm", Aliases: []string{"delete"}, Short: "Delete a VPN with its certificates", Args: cobra.NoArgs,
 		Long: "Delete the endpoint, its server certificate and its certificate authority. No profile works afterwards.\n" +
 			"On a terminal, the command asks first.",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			v, err := findVPN(cmd)
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.ErrOrStderr(), "This deletes the VPN %s of %s, and all of its clients.\n",
-				*v.ClientVpnEndpointId, *v.VpcId)
-			if !yes && term.IsTerminal(int(os.Stdin.Fd())) && !confirmRemoval(cmd) {
-				return errors.New("nothing was deleted")
-			}
-			if err := v.remove(cmd.Context()); err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "Deleted %s.\n", *v.ClientVpnEndpointId)
-			return nil
-		},
-	}
-	c.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask for confirmation")
-	return c
+	}, func(cmd *cobra.Command, api *cli.API, _ []string) error {
+		v, err := vpnOf(cmd.Context(), api, cli.String(cmd, "vpc"))
+		if err != nil {
+			return err
+		}
+		cmd.PrintErrf("This deletes the VPN %s of %s, and all of its clients.\n",
+			*v.ClientVpnEndpointId, *v.VpcId)
+		if cli.OnTerminal() && !cli.Confirm(cmd, "Continue?") {
+			return errors.New("nothing was deleted")
+		}
+		return cli.Report(cmd, v.remove(cmd.Context()), "Deleted %s.\n", *v.ClientVpnEndpointId)
+	}), "y")
 }

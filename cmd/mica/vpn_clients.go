@@ -81,7 +81,8 @@ func (v *vpn) issue(ctx context.Context, name string) (certificate vpnca.Certifi
 		return certificate, err
 	}
 	if slices.ContainsFunc(clients, validClient(name)) {
-		return certificate, fmt.Errorf("the client %s exists already; choose another name, or run `mica vpn revoke %[1]s` first", name)
+		return certificate,
+			fmt.Errorf("the client %s exists already; choose another name, or run `mica vpn revoke %[1]s` first", name)
 	}
 	authority, err := v.authority(ctx)
 	if err != nil {
@@ -118,7 +119,8 @@ func (v *vpn) revoke(ctx context.Context, name string) error {
 		return fmt.Errorf("%s can still connect; run this command again: %w", name, err)
 	}
 	if err := v.awaitDisconnection(ctx, name); err != nil {
-		return fmt.Errorf("the certificate is revoked, but %s may keep its access until the endpoint's host has the revocation list: %w", name, err)
+		return fmt.Errorf("the certificate is revoked, "+
+			"but %s may keep its access until the endpoint's host has the revocation list: %w", name, err)
 	}
 	return nil
 }

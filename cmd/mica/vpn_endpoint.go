@@ -13,6 +13,7 @@ import (
 	"github.com/micacloud/mica/controlplane/api/wire/gen"
 	"github.com/micacloud/mica/controlplane/api/wire/gen/acm"
 	"github.com/micacloud/mica/internal/base/ptr"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/recipe"
 )
@@ -33,20 +34,20 @@ func (v *vpn) unavailable() string {
 	if ptr.Val(v.Status.Message) == "" && *v.Status.Code != "available" {
 		return "It has no target network, or its server is still starting."
 	}
-	return printable(ptr.Val(v.Status.Message))
+	return cli.Printable(ptr.Val(v.Status.Message))
 }
 
 // vpnOptions are the flags for a new endpoint.
 type vpnOptions struct{ subnet, group, clients, protocol string }
 
 // vpnOf returns the VPN of a VPC. Without a VPC, it returns the only VPN, or else that of the default VPC.
-func (c *awsClient) vpnOf(ctx context.Context, vpc string) (*vpn, error) {
+func vpnOf(ctx context.Context, c *cli.API, vpc string) (*vpn, error) {
 	all, err := recipe.ManagedVPNs(ctx, c.Client)
 	if err != nil {
 		return nil, err
 	}
 	if vpc == "" && len(all) > 1 {
-		network, err := c.findVPC(ctx, "", nameVPC)
+		network, err := c.FindVPC(ctx, "", nameVPC)
 		if err != nil {
 			return nil, err
 		}
@@ -63,37 +64,25 @@ func (c *awsClient) vpnOf(ctx context.Context, vpc string) (*vpn, error) {
 
 const nameVPC = "name a VPC with --vpc"
 
-func findVPN(cmd *cobra.Command) (*vpn, error) {
-	c, err := newAWSClient(cmd)
-	if err != nil {
-		return nil, err
-	}
-	return c.vpnOf(cmd.Context(), flagValue(cmd, "vpc"))
-}
-
 // firstSubnet returns the first subnet that matches a filter.
-func (c *awsClient) firstSubnet(ctx context.Context, filter, value string) (*gen.Subnet, error) {
-	all, err := c.subnets(ctx, filter, value)
+func firstSubnet(ctx context.Context, c *cli.API, filter, value string) (*gen.Subnet, error) {
+	all, err := c.Subnets(ctx, filter, value)
 	if len(all) == 0 {
 		return nil, cmp.Or(err, fmt.Errorf("no subnet has the %s %s", filter, value))
 	}
 	return all[0], nil
 }
 
-func findOrCreateVPN(cmd *cobra.Command, o vpnOptions) (*vpn, error) {
-	ctx, vpc := cmd.Context(), flagValue(cmd, "vpc")
-	c, err := newAWSClient(cmd)
-	if err != nil {
-		return nil, err
-	}
+func findOrCreateVPN(cmd *cobra.Command, c *cli.API, o vpnOptions) (*vpn, error) {
+	ctx, vpc := cmd.Context(), cli.String(cmd, "vpc")
 	if vpc == "" && o.subnet != "" {
-		subnet, err := c.firstSubnet(ctx, "subnet-id", o.subnet)
+		subnet, err := firstSubnet(ctx, c, "subnet-id", o.subnet)
 		if err != nil {
 			return nil, err
 		}
 		vpc = *subnet.VpcId
 	}
-	v, err := c.vpnOf(ctx, vpc)
+	v, err := vpnOf(ctx, c, vpc)
 	if err == nil && o != (vpnOptions{}) {
 		return nil,
 			fmt.Errorf("%s already has the VPN %s; leave out the flags for a new endpoint, or run `mica vpn rm` first",
@@ -102,21 +91,21 @@ func findOrCreateVPN(cmd *cobra.Command, o vpnOptions) (*vpn, error) {
 		return v, err
 	}
 
-	settings, err := c.vpnSettings(ctx, vpc, o)
+	settings, err := vpnSettings(ctx, c, vpc, o)
 	if err != nil {
 		return nil, err
 	}
-	id, err := recipe.CreateVPN(ctx, c.Client, settings, progressOf(cmd))
+	id, err := recipe.CreateVPN(ctx, c.Client, settings, cli.Steps(cmd))
 	if err != nil {
 		return nil, err
 	}
-	fmt.Fprintf(cmd.ErrOrStderr(), "Created the Client VPN endpoint %s in %s.\n", id, settings.VPC)
-	return c.vpnOf(ctx, settings.VPC)
+	cmd.PrintErrf("Created the Client VPN endpoint %s in %s.\n", id, settings.VPC)
+	return vpnOf(ctx, c, settings.VPC)
 }
 
 // vpnSettings completes the flags for a new endpoint with defaults that suit its VPC.
-func (c *awsClient) vpnSettings(ctx context.Context, vpcID string, flags vpnOptions) (o recipe.VPNOptions, _ error) {
-	vpc, err := c.findVPC(ctx, vpcID, nameVPC)
+func vpnSettings(ctx context.Context, c *cli.API, vpcID string, flags vpnOptions) (o recipe.VPNOptions, _ error) {
+	vpc, err := c.FindVPC(ctx, vpcID, nameVPC)
 	if err != nil {
 		return o, err
 	}
@@ -127,7 +116,7 @@ func (c *awsClient) vpnSettings(ctx context.Context, vpcID string, flags vpnOpti
 	if o.Protocol == "tcp" {
 		o.Port = 443
 	}
-	for _, block := range blocksOf(vpc) {
+	for _, block := range cli.BlocksOf(vpc) {
 		o.Authorize = append(o.Authorize, block.String())
 		if block.Overlaps(netip.MustParsePrefix(vpnClientBlocks[0])) {
 			o.ClientCIDR = cmp.Or(flags.clients, vpnClientBlocks[1])
@@ -135,7 +124,7 @@ func (c *awsClient) vpnSettings(ctx context.Context, vpcID string, flags vpnOpti
 	}
 
 	if o.Subnet == "" {
-		first, err := c.firstSubnet(ctx, "vpc-id", o.VPC)
+		first, err := firstSubnet(ctx, c, "vpc-id", o.VPC)
 		if err != nil {
 			return o, err
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/micacloud/mica/controlplane/services/servicetest"
 	"github.com/micacloud/mica/controlplane/state/model"
 	"github.com/micacloud/mica/controlplane/state/store"
+	"github.com/micacloud/mica/internal/cli"
 	"github.com/micacloud/mica/internal/client"
 	"github.com/micacloud/mica/internal/client/recipe"
 	"github.com/micacloud/mica/internal/crypto/seal"
@@ -27,7 +28,7 @@ import (
 type vpnCloud struct {
 	*servicetest.Cloud
 	t   *testing.T
-	api *awsClient
+	api *cli.API
 	vpn *vpn
 	// connectedFor is the number of answers in which the host still lists the client "laptop".
 	connectedFor atomic.Int32
@@ -39,7 +40,7 @@ func newVPNCloud(t *testing.T) *vpnCloud {
 		cfg.Env.Command, cfg.Env.Keys = c.connections, seal.New()
 	})
 	c.api = clientOf(t, c.Cloud)
-	c.api.http.Transport = c
+	c.api.HTTP.Transport = c
 	c.vpn = c.create()
 	return c
 }
@@ -51,7 +52,7 @@ func (c *vpnCloud) create() *vpn {
 	}
 	vpc, err := recipe.CreateVPC(ctx, c.api.Client, network, nil)
 	c.must(err)
-	settings, err := c.api.vpnSettings(ctx, vpc, vpnOptions{})
+	settings, err := vpnSettings(ctx, c.api, vpc, vpnOptions{})
 	c.must(err)
 	_, err = recipe.CreateVPN(ctx, c.api.Client, settings, nil)
 	c.must(err)
@@ -82,7 +83,8 @@ func (c *vpnCloud) RoundTrip(r *http.Request) (*http.Response, error) {
 func (c *vpnCloud) connections(context.Context, string, *agentpb.Command) (*agentpb.Reply, error) {
 	var list agentpb.VPNConnectionList
 	if c.connectedFor.Add(-1) >= 0 {
-		list.Connections = []*agentpb.VPNConnection{{Id: "cvpn-connection-1", CommonName: "laptop", ClientIp: "10.252.0.2"}}
+		list.Connections = []*agentpb.VPNConnection{{Id: "cvpn-connection-1", CommonName: "laptop",
+			ClientIp: "10.252.0.2"}}
 	}
 	data, err := proto.Marshal(&list)
 	return &agentpb.Reply{Data: data}, err
@@ -90,7 +92,7 @@ func (c *vpnCloud) connections(context.Context, string, *agentpb.Command) (*agen
 
 // described returns a VPC's VPN as a later command finds it.
 func (c *vpnCloud) described(vpc string) *vpn {
-	v, err := c.api.vpnOf(c.t.Context(), vpc)
+	v, err := vpnOf(c.t.Context(), c.api, vpc)
 	c.must(err)
 	return v
 }

@@ -1,0 +1,21 @@
+package cli
+
+import "testing"
+
+func TestAWSEndpointsAreRecognized(t *testing.T) {
+	for host, want := range map[string]bool{
+		"ec2.amazonaws.com": true, "EC2-FIPS.us-east-1.amazonaws.com:443": true,
+		"vpce-1.ec2.eu-west-1.vpce.amazonaws.com": true, "ec2.eu-west-1.api.aws": true,
+		"ec2-1-2-3-4.eu-west-1.compute.amazonaws.com": false, "ec2.example.org": false, "127.0.0.1:8443": false,
+	} {
+		if isAWS("https://"+host+"/") != want {
+			t.Errorf("%s: want %t", host, want)
+		}
+	}
+}
+
+func TestNamesCannotControlTheTerminal(t *testing.T) {
+	if got := Printable("a\x1b[2J\u009b\u202e\né"); got != "a?[2J???é" {
+		t.Errorf("got %q", got)
+	}
+}
