@@ -23,6 +23,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/hostagent/agent/metrics"
+	"github.com/micacloud/mica/internal/cli/lab"
 	"github.com/micacloud/mica/internal/test/testkit"
 )
 
@@ -237,7 +238,7 @@ func anyHasFlag(c *cobra.Command, name string) bool {
 func TestTheLabsPageHasItsCommands(t *testing.T) {
 	_, text := userDocs(t)
 	page := text[filepath.Join("docs", "lab.md")]
-	for _, c := range labCommand().Commands() {
+	for _, c := range lab.Command().Commands() {
 		if !c.Hidden && !strings.Contains(page, "\n| `mica lab "+c.Name()) {
 			t.Errorf("docs/lab.md has no row for mica lab %s", c.Name())
 		}

@@ -1,5 +1,5 @@
-// Command mica is the whole of Mica: server, agent and the tools for both. This package has the commands and their
-// output. The settings and the long-running processes are in internal/daemon.
+// Command mica is the whole of Mica: server, agent and the tools for both. This package assembles the commands, which
+// are in internal/cli. The settings and the long-running processes are in internal/daemon.
 package main
 
 import (
@@ -9,13 +9,30 @@ import (
 	"os"
 	"os/signal"
 	"runtime/debug"
+	"slices"
 	"syscall"
 
 	"github.com/spf13/cobra"
 
 	"github.com/micacloud/mica/internal/base/units/unitflag"
 	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/account"
+	"github.com/micacloud/mica/internal/cli/backup"
+	"github.com/micacloud/mica/internal/cli/cluster"
+	"github.com/micacloud/mica/internal/cli/cost"
+	"github.com/micacloud/mica/internal/cli/course"
+	"github.com/micacloud/mica/internal/cli/doctor"
+	"github.com/micacloud/mica/internal/cli/experiment"
+	"github.com/micacloud/mica/internal/cli/explain"
+	"github.com/micacloud/mica/internal/cli/host"
+	"github.com/micacloud/mica/internal/cli/image"
+	"github.com/micacloud/mica/internal/cli/instance"
+	"github.com/micacloud/mica/internal/cli/lab"
 	"github.com/micacloud/mica/internal/cli/local"
+	"github.com/micacloud/mica/internal/cli/network"
+	"github.com/micacloud/mica/internal/cli/profile"
+	"github.com/micacloud/mica/internal/cli/setup"
+	"github.com/micacloud/mica/internal/cli/vpc"
 	"github.com/micacloud/mica/internal/daemon"
 )
 
@@ -48,17 +65,14 @@ func main() {
 }
 
 func root() *cobra.Command {
-	c := local.Root(upCommand(), serverCommand(), agentCommand(), clusterCommand(), tokenCommand(), downCommand(),
-		accountCommand(),
-		imageCommand(), awsConfigCommand(), sshCommand(), consoleCommand(), tunnelCommand(), consoleLoginCommand(),
-		explainCommand(), logCommand(), doctorCommand(), hostCommand(), lsCommand(), stopCommand(), startCommand(),
-		launchCommand(Machine{StartCloud: startFirstCloud, GetImage: getImageHere}), restartCommand(), rmCommand(),
-		versionCommand(), usageCommand(), budgetCommand(), classCommand(), courseCommand(courseProgressCommand()),
-		initCommand(), quotaCommand(), eventsCommand(), mailCommand(), lanCommand(), vpcCommand(), vpnCommand(),
-		passwordCommand(), execCommand(), experimentCommand(), snapshotCommand(), snapshotsCommand(), rollbackCommand(),
-		cloneCommand(), jobCommand(), priceCommand(), offeringCommand(), cdCommand(), hardwareCommand(),
-		autoStopCommand(), adviceCommand(), labCommand(), guardianCommand(), blocksCommand(), objectsCommand(),
-		instanceCommand(), volumeCommand(), rebalanceCommand(), encryptionCommand(), backupCommand())
+	here := instance.Machine{StartCloud: setup.StartFirstCloud, GetImage: image.GetHere}
+	c := local.Root(slices.Concat(
+		instance.Commands(here), vpc.Commands(), account.Commands(), cost.Commands(), host.Commands(),
+		network.Commands(), cluster.Commands(), explain.Commands(), setup.Commands(),
+	)...)
+	c.AddCommand(image.Command(), profile.Command(), backup.Command(), doctor.Command(), experiment.Command(),
+		course.Command(account.CourseProgressCommand()), lab.Command(), versionCommand())
+
 	groupCommands(c)
 	for _, sub := range allCommands(c) {
 		unitflag.Extend(sub.Flags())
@@ -83,23 +97,4 @@ func versionCommand() *cobra.Command {
 		Use: "version", Short: "Print the version of this program", Args: cobra.NoArgs,
 		Run: func(cmd *cobra.Command, _ []string) { cli.Println(cmd, "mica version", version) },
 	}
-}
-
-// refuseUnknown makes a mistyped subcommand an error at every level: cobra prints the help
-// and ends with 0 for those below the first, and a script would go on.
-func refuseUnknown(c *cobra.Command) {
-	if c.Runnable() || !c.HasSubCommands() {
-		return
-	}
-	c.RunE = func(c *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return c.Help()
-		}
-		hint := ""
-		if like := c.SuggestionsFor(args[0]); len(like) > 0 {
-			hint = fmt.Sprintf("; did you mean %q?", like[0])
-		}
-		return fmt.Errorf("%q has no command %q%s (see %s --help)", c.CommandPath(), args[0], hint, c.CommandPath())
-	}
-	c.SuggestionsMinimumDistance = 2
 }

@@ -5,7 +5,7 @@
 //   - restore_*.go and lost_log.go change the data directory of a server that is not running.
 //   - Each remaining file connects one feature to these processes.
 //
-// The package prints nothing except its log. Commands and their output are in cmd/mica.
+// The package prints nothing except its log. Commands and their output are in internal/cli.
 package daemon
 
 // Version is the version that this process reports to other members and writes into backups. The main package sets it at startup.

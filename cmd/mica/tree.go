@@ -1,0 +1,113 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/services/course"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/account"
+	"github.com/micacloud/mica/internal/cli/ami"
+	"github.com/micacloud/mica/internal/cli/experiment"
+	"github.com/micacloud/mica/internal/cli/host"
+	"github.com/micacloud/mica/internal/cli/instance"
+)
+
+// helpGroups are the headings of mica --help. Every top-level command that is not hidden belongs under one of them.
+var helpGroups = []struct{ title, commands string }{
+	{"Instances", "launch ls ssh exec password console tunnel stop start restart rm snapshot snapshots rollback " +
+		"clone job cd hardware auto-stop"},
+	{"Images and access", "image aws-config console-login vpc vpn account class quota"},
+	{"Operate the cloud", "host lan instance volume rebalance encryption cluster token backup mail"},
+	{"Costs", "usage budget price offering advice"},
+	{"Troubleshoot", "doctor explain events log experiment"},
+	{"Set up and run Mica", "init up down server agent guardian lab"},
+	{otherGroup, "course version"},
+}
+
+const otherGroup = "Other commands"
+
+func groupCommands(root *cobra.Command) {
+	for _, g := range helpGroups {
+		root.AddGroup(&cobra.Group{ID: g.title, Title: g.title + ":"})
+		for _, c := range root.Commands() {
+			if slices.Contains(strings.Fields(g.commands), c.Name()) {
+				c.GroupID = g.title
+			}
+		}
+	}
+	root.SetHelpCommandGroupID(otherGroup)
+	root.SetCompletionCommandGroupID(otherGroup)
+}
+
+// argumentSources gives the names for the first argument of a command, by that argument's word in the usage line.
+var argumentSources = map[string]cli.Names{
+	"NAME|ID": instance.Names, "INSTANCE": instance.Names, "[INSTANCE]": instance.Names,
+	"HOST": host.Names, "ACCOUNT": account.Names, "[ACCOUNT]": account.Names,
+	"IMAGE": ami.Names, "AMI": ami.IDs, "EXERCISE[/STEP]": courseNames,
+	"TEMPLATE": experiment.TemplateNames, "EXPERIMENT": experiment.IDs,
+}
+
+// commandSources takes precedence over argumentSources.
+var commandSources = map[string]cli.Names{
+	"mica launch":    func(cmd *cobra.Command) []string { return append(ami.CatalogNames(cmd), ami.Names(cmd)...) },
+	"mica image get": ami.CatalogNames,
+}
+
+// completeNames adds completion to a command, unless it has its own.
+func completeNames(c *cobra.Command) {
+	words := strings.Fields(c.Use)
+	if len(words) < 2 || c.ValidArgsFunction != nil {
+		return
+	}
+	word, repeats := strings.CutSuffix(words[1], "...")
+	source, ok := commandSources[c.CommandPath()]
+	if !ok {
+		if source, ok = argumentSources[word]; !ok {
+			return
+		}
+	}
+
+	c.ValidArgsFunction = func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 && word == "AMI" {
+			return nil, cobra.ShellCompDirectiveDefault // a file follows
+		}
+		if len(args) > 0 && !repeats {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		names, directive := source.Complete(cmd, args, "")
+		return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(args, name) }), directive
+	}
+}
+
+func courseNames(*cobra.Command) (names []string) {
+	for _, e := range course.Exercises() {
+		names = append(names, e.ID)
+		for _, s := range e.Steps {
+			names = append(names, s.ID)
+		}
+	}
+	return names
+}
+
+// refuseUnknown makes a mistyped subcommand an error at every level: cobra prints the help
+// and ends with 0 for those below the first, and a script would go on.
+func refuseUnknown(c *cobra.Command) {
+	if c.Runnable() || !c.HasSubCommands() {
+		return
+	}
+	c.RunE = func(c *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return c.Help()
+		}
+		hint := ""
+		if like := c.SuggestionsFor(args[0]); len(like) > 0 {
+			hint = fmt.Sprintf("; did you mean %q?", like[0])
+		}
+		return fmt.Errorf("%q has no command %q%s (see %s --help)", c.CommandPath(), args[0], hint, c.CommandPath())
+	}
+	c.SuggestionsMinimumDistance = 2
+}

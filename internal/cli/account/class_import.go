@@ -1,0 +1,168 @@
+package account
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/tenancy/classes"
+	"github.com/micacloud/mica/controlplane/tenancy/classes/roster"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/daemon"
+)
+
+const validForHelp = "`duration` for which the links are valid, up to 90d (default 14d)"
+
+func classImportCommand() *cobra.Command {
+	var in adminapi.RosterImport
+	c := &cobra.Command{
+		Use: "import CLASS FILE", Short: "Create and update a class's accounts from a CSV roster",
+		Args: cobra.ExactArgs(2),
+		Long: "Show how a roster differs from the class, ask for confirmation, and apply the differences. An import never deletes\n" +
+			"an account. The new students' sign-in links go to standard output as CSV. FILE can be - for standard input.",
+		Example: "  mica class import cloud-101 roster.csv > links.csv\n" +
+			"  mica class import cloud-101 list.txt --encoding windows-1251 --columns last,first,-,email --dry-run",
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if in.Roster, err = cli.ReadInput(cmd, args[1], roster.MaxBytes+1); err != nil {
+				return err
+			}
+			if len(in.Roster) > roster.MaxBytes {
+				return roster.ErrTooLarge
+			}
+			return importRoster(cmd, classPath(args[0], "import"), in)
+		},
+	}
+	c.Flags().StringVar(&in.Encoding, "encoding", "",
+		"the file's `encoding`, such as windows-1251 or shift_jis (default: detected)")
+	c.Flags().StringSliceVar(&in.Columns, "columns", nil,
+		"the `fields` from the left: name, first, last, email, username, id, role, or - to ignore a column (default: "+
+			"detected)")
+	c.Flags().IntVar(&in.Skip, "skip", 0, "ignore this number of `lines` at the top")
+	c.Flags().BoolVar(&in.SuspendMissing, "suspend-missing", false,
+		"suspend the accounts of students who are not in the file")
+	c.Flags().StringVar(&in.ValidFor, "valid-for", "", validForHelp)
+	c.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show the differences")
+	return cli.WithYes(c, "y")
+}
+
+func importRoster(cmd *cobra.Command, path string, in adminapi.RosterImport) error {
+	preview := in
+	preview.DryRun = true
+	out, err := cli.Post[adminapi.RosterResult](cmd, path, preview)
+	if err != nil {
+		return err
+	}
+
+	if !cli.WantsJSON(cmd) || !cli.Bool(cmd, "yes") && !in.DryRun {
+		printRosterPreview(cli.Either(in.DryRun, cmd.OutOrStdout(), cmd.ErrOrStderr()), out)
+	}
+	if !in.DryRun && slices.ContainsFunc(out.Changes, func(c adminapi.RosterChange) bool {
+		return c.Action != classes.Keep
+	}) {
+		if err := cli.AskToProceed(cmd, "Apply these changes?"); err != nil {
+			return err
+		}
+		if in.Console, err = consoleForStudents(cmd); err != nil {
+			return err
+		}
+		if out, err = cli.Post[adminapi.RosterResult](cmd, path, in); err != nil {
+			return err
+		}
+	}
+	if cli.WantsJSON(cmd) {
+		return cli.PrintJSON(cmd, out)
+	}
+	return printLinks(cmd, out.SignInLinks)
+}
+
+func printRosterPreview(w io.Writer, r adminapi.RosterResult) {
+	var columns []string
+	for _, c := range r.Format.Columns {
+		columns = append(columns, fmt.Sprintf("%d=%s", c.Number, c.Field))
+	}
+	fmt.Fprintf(w, "Encoding: %s. Separator: %s. Columns: %s.\n",
+		r.Format.Encoding, r.Format.Separator, strings.Join(columns, ", "))
+	if r.Format.Guessed {
+		fmt.Fprintln(w, "The encoding is a guess. If the names look wrong, specify --encoding.")
+	}
+	for _, n := range r.Format.Notes {
+		fmt.Fprintf(w, "Line %d: %s\n", n.Line, cli.Printable(n.Text))
+	}
+
+	t := cli.NewTable(w, cli.Row{"action", "account", "name", "email", "username", "student ID"})
+	counts := map[classes.Action]int{}
+	for _, c := range r.Changes {
+		counts[c.Action]++
+		t.AppendRow(cli.Row{c.Action, c.AccountName, cli.Printable(c.Name), cli.Printable(c.Email),
+			cli.Printable(c.Username), cli.Printable(c.Number)})
+		if b := c.Before; b != nil {
+			t.AppendRow(cli.Row{"  (was)", "", cli.Printable(b.Name), cli.Printable(b.Email), cli.Printable(b.Username),
+				cli.Printable(b.Number)})
+		}
+	}
+	if len(r.Changes) > 0 {
+		t.Render()
+	}
+	fmt.Fprintf(w, "%d new, %d changed, %d unchanged, %d not in the file.\n",
+		counts[classes.Add], counts[classes.Update]+counts[classes.Restore], r.Unchanged,
+		counts[classes.Keep]+counts[classes.Suspend])
+	if counts[classes.Keep] > 0 {
+		fmt.Fprintln(w, "Students who are not in the file keep their accounts. To suspend them, add --suspend-missing.")
+	}
+}
+
+// consoleForStudents returns the console's URL, and warns if other machines cannot reach it.
+func consoleForStudents(cmd *cobra.Command) (string, error) {
+	address, err := cli.Get[daemon.ConsoleAddress](cmd, daemon.PathConsoleAddress)
+	if address.Loopback != "" {
+		cmd.PrintErrln("The links work only on this machine. To serve the console on your network, run `mica init`.")
+	}
+	return address.URL, err
+}
+
+func printLinks(cmd *cobra.Command, links adminapi.SignInLinks) error {
+	if len(links.Links) == 0 {
+		return nil
+	}
+	cmd.PrintErrln("Send each student only their own link. The links are not shown again; " +
+		"`mica class links` replaces them.")
+	_, err := io.WriteString(cmd.OutOrStdout(), links.CSV)
+	return err
+}
+
+func classLinksCommand() *cobra.Command {
+	var in adminapi.LinkRequest
+	c := &cobra.Command{
+		Use: "links CLASS [STUDENT...]", Short: "Replace students' one-time sign-in links", Args: cobra.MinimumNArgs(1),
+		Long: "Print new sign-in links as CSV, by default for all students who have not used a link. Their earlier links stop\n" +
+			"working. A link also lets a student replace a forgotten password.\n\n" + studentHelp,
+		Example: "  mica class links cloud-101 > links.csv\n  mica class links cloud-101 student01@example.edu --valid-for 1d",
+		RunE: onClass(func(cmd *cobra.Command, class adminapi.ClassDetails, args []string) (err error) {
+			for _, name := range args {
+				s, err := findStudent(class, name)
+				if err != nil {
+					return err
+				}
+				in.Accounts = append(in.Accounts, s.Account)
+			}
+			if in.Console, err = consoleForStudents(cmd); err != nil {
+				return err
+			}
+
+			out, err := cli.Post[adminapi.SignInLinks](cmd, classPath(class.Name, "links"), in)
+			switch {
+			case err != nil || cli.WantsJSON(cmd):
+				return cli.Result(cmd, out.Links, err, nil)
+			case len(out.Links) == 0:
+				cmd.PrintErrln("No student is waiting for a link. To replace a password, specify the student.")
+			}
+			return printLinks(cmd, out)
+		}),
+	}
+	c.Flags().StringVar(&in.ValidFor, "valid-for", "", validForHelp)
+	return c
+}

@@ -1,0 +1,102 @@
+package account
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/adminapi"
+	"github.com/micacloud/mica/controlplane/compute/quota"
+	"github.com/micacloud/mica/internal/cli"
+)
+
+func quotaCommand() *cobra.Command {
+	return cli.Group(&cobra.Command{Use: "quota", Short: "Manage quotas and quota increase requests"},
+		quotaListCommand(), quotaSetCommand(), quotaRequestsCommand(),
+		quotaAnswerCommand("grant", "Approve a quota increase request"),
+		quotaAnswerCommand("deny", "Deny a quota increase request"))
+}
+
+func limitText(n int) string { return cli.Either(n >= quota.Unlimited, "unlimited", strconv.Itoa(n)) }
+
+func quotaListCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use: "list ACCOUNT", Short: "List an account's quotas and usage", Args: cobra.ExactArgs(1),
+		Example: "  mica quota list research",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			query := url.Values{"account": args, "region": {cli.String(cmd, "region")}}
+			header := cli.Row{"quota", "limit", "used", ""}
+			return cli.List(cmd, "/v1/quotas?"+query.Encode(), header, func(q adminapi.QuotaView) cli.Row {
+				used := ""
+				if q.Used != nil {
+					used = strconv.Itoa(*q.Used)
+				}
+				return cli.Row{q.Name, limitText(q.Limit), used, cli.Either(q.Granted, "granted", "")}
+			})
+		},
+	}
+	c.Flags().String("region", "", "`region` of the quotas (default: the first region)")
+	return cli.WithCompactJSON(c)
+}
+
+func quotaSetCommand() *cobra.Command {
+	var region string
+	c := &cobra.Command{
+		Use: "set ACCOUNT NAME=NUMBER...", Short: "Set an account's quotas", Args: cobra.MinimumNArgs(2),
+		Long: "Set an account's quotas in one region. NUMBER can also be the word unlimited. If you set a quota below the\n" +
+			"current usage, the account keeps its resources but cannot create more.",
+		Example: "  mica quota set research vcpus-standard=64 memory-gib=128 volume-gib=500 vpcs-per-region=unlimited",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			for _, arg := range args[1:] {
+				name, value, _ := strings.Cut(arg, "=")
+				limit, err := strconv.Atoi(value)
+				if value == "unlimited" {
+					limit, err = quota.Unlimited, nil
+				}
+				if err != nil {
+					return fmt.Errorf("invalid quota %q: expected NAME=NUMBER, such as vcpus-standard=64, "+
+						"or NAME=unlimited", arg)
+				}
+				in := adminapi.QuotaGrant{Account: args[0], Region: region, Name: name, Limit: limit}
+				if err := cli.Call(cmd, http.MethodPost, "/v1/quotas", in); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+	}
+	c.Flags().StringVar(&region, "region", "", "`region` of the quotas (default: the first region)")
+	return c
+}
+
+func quotaRequestsCommand() *cobra.Command {
+	var all bool
+	c := &cobra.Command{
+		Use: "requests", Short: "List pending quota increase requests", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			path := "/v1/quotas/requests" + cli.Either(all, "?all=1", "")
+			header := cli.Row{"request", "account", "region", "quota", "limit", "wanted", "status", "asked"}
+			return cli.List(cmd, path, header, func(r adminapi.QuotaRequestView) cli.Row {
+				return cli.Row{r.ID, r.Account, r.Region, r.Name, limitText(r.Limit), r.Wanted,
+					strings.ToLower(r.Status), r.Created.Format(time.RFC3339)}
+			})
+		},
+	}
+	c.Flags().BoolVar(&all, "all", false, "include approved and denied requests")
+	return cli.WithCompactJSON(c)
+}
+
+func quotaAnswerCommand(verb, short string) *cobra.Command {
+	return &cobra.Command{
+		Use: verb + " REQUEST", Short: short, Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Call(cmd, http.MethodPost, "/v1/quotas",
+				adminapi.QuotaGrant{Request: args[0], Deny: verb == "deny"})
+		},
+	}
+}

@@ -1,0 +1,283 @@
+// Package cluster has the operator's commands for servers: membership, join tokens, keys, upgrades and recovery.
+package cluster
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/internal/aws/apierr"
+	"github.com/micacloud/mica/internal/base/backoff"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/cli/host"
+	"github.com/micacloud/mica/internal/client/operator"
+	"github.com/micacloud/mica/internal/crypto/pki"
+)
+
+// Commands returns the package's top-level commands.
+func Commands() []*cobra.Command {
+	return []*cobra.Command{clusterCommand(), tokenCommand()}
+}
+
+func clusterCommand() *cobra.Command {
+	return cli.Group(&cobra.Command{Use: "cluster", Short: "Manage the cluster's servers, membership and keys"},
+		clusterStatusCommand(), clusterMembersCommand(), clusterRemoveCommand(), forgetKeyCommand(), authorityCommand(),
+		clusterBackupCommand(), clusterRestoreCommand(), clusterRecoverCommand(), sealKeysCommand(), beginAnewCommand(),
+		upgradeCommand())
+}
+
+func clusterStatusCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "status", Short: "Show the leader, the quorum and the health of each server", Args: cobra.NoArgs,
+		Long: "Show the servers as the leader sees them. If there is no leader, the local server contacts the other servers\n" +
+			"directly and reports which are unreachable and what to do. The command then fails.",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o, err := cli.Get[cluster.Overview](cmd, "/v1/cluster")
+			return cmp.Or(cli.Result(cmd, o, err, func() { printOverview(cmd, &o) }), headless(&o))
+		},
+	})
+}
+
+func clusterMembersCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "members", Short: "List the servers and hosts that have joined, and whether they may connect",
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cli.Show(cmd, "/v1/members", printMembers) },
+	})
+}
+
+func printMembers(cmd *cobra.Command, all []cluster.MemberView) {
+	header := cli.Row{"member", "role", "name", "joined", "removed", "is let in"}
+	cli.Table(cmd, all, header, func(m cluster.MemberView) cli.Row {
+		removed := cli.Either(m.Removed.IsZero(), "", cli.Local(m.Removed))
+		return cli.Row{m.ID, m.Role, m.Name, cli.Local(m.Joined), removed, m.LetIn}
+	})
+}
+
+const keepsAuthority = `%s still has the cluster's CA key. The servers accept only listed members, but anyone with that key
+can impersonate a server to hosts and API clients. If you no longer control its disk, run:
+    mica cluster authority replace
+`
+
+func clusterRemoveCommand() *cobra.Command {
+	var force, lost, dryRun bool
+	c := &cobra.Command{
+		Use: "remove SERVER|HOST", Short: "Permanently remove a server or a host from the cluster",
+		Args: cobra.ExactArgs(1),
+		Long: "Remove a server or a host from the cluster. Its certificate is rejected immediately, including on open\n" +
+			"connections, and a server loses its vote. A server that is needed for the quorum is removed only with --force.\n" +
+			"A server that has the only copy of S3 buckets or images is removed only with --lost. They then return to their\n" +
+			"last backup, or are lost.\n" +
+			"To rejoin, the machine needs an empty data directory and a new token.\n\n" +
+			"Instances on a removed host keep running, so stop or migrate them first. A removed server still has the CA key\n" +
+			"on its disk. Run `mica cluster authority replace` to invalidate that key.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			path := cli.Path("/v1/members", args[0])
+			if dryRun {
+				out, err := cli.Get[cluster.Removal](cmd, path+"/removal")
+				return cli.Result(cmd, out, err, func() {
+					host.PrintLoss(cmd.OutOrStdout(), cli.DryRunHeading, out.Loss)
+				})
+			}
+
+			out, err := removeMember(cmd, fmt.Sprintf("%s?force=%t&lost=%t", path, force, lost))
+			return cli.Result(cmd, out, err, func() {
+				if host.PrintLoss(cmd.OutOrStdout(), "Removed "+args[0]+".", out.Loss); out.KeepsAuthority {
+					cmd.PrintErrf(keepsAuthority, args[0])
+				}
+			})
+		},
+	}
+	c.Flags().BoolVar(&force, "force", false, "remove the server even if the cluster loses its quorum")
+	c.Flags().BoolVar(&lost, "lost", false, "remove the server even if it has the only copy of S3 buckets or images")
+	c.Flags().BoolVar(&dryRun, "dry-run", false, "only show what would be lost")
+	return c
+}
+
+// removeMember repeats its request, because a leader that is to be removed first lets another server lead.
+func removeMember(cmd *cobra.Command, path string) (cluster.Removal, error) {
+	for try := 0; ; try++ {
+		out, err := cli.Send[cluster.Removal](cmd, http.MethodDelete, path, nil)
+
+		// The text is only the fallback for a server of an older release, which sends no codes.
+		again := apierr.Is(err, operator.NotLeader) || operator.OlderServerSays(err, "not the leader")
+		if !again || try == 20 || !backoff.Sleep(cmd.Context(), 200*time.Millisecond) {
+			return out, err
+		}
+	}
+}
+
+func forgetKeyCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "forget-key SERVER|HOST", Short: "Accept a new key from a member that lost its key",
+		Args: cobra.ExactArgs(1),
+		Long: "Forget a member's key and accept the next key that is presented for that member. Use this for a server that\n" +
+			"lost its pki directory: the server creates a new certificate, which the other servers reject until you run\n" +
+			"this command. Make sure that no other machine can connect as that member first.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Call(cmd, http.MethodPost, cli.Path("/v1/members", args[0], "forget-key"), nil)
+		},
+	}
+}
+
+// printOverview prints the cluster's servers.
+func printOverview(cmd *cobra.Command, o *cluster.Overview) {
+	if o.Leader != "" {
+		cli.Printf(cmd, "leader %s, term %d, commit index %d, schema %d\n", o.Leader, o.Term, o.Commit, o.Schema)
+		cli.Printf(cmd, "%d of %d voters are reachable; %d more can fail. "+
+			"%d of %d hosts are up\n", o.Answer, o.Voters, o.CanLose, o.Up, o.Hosts)
+	} else {
+		cli.Printf(cmd, "no leader: %d of %d voters are reachable from %s, "+
+			"and the quorum is %d\n", o.Answer, o.Voters, o.Answered, o.Needed())
+	}
+	header := cli.Row{"server", "name", "address", "role", "health", "behind", "version"}
+	cli.Table(cmd, o.Servers, header, func(s cluster.Seen) cli.Row {
+		return cli.Row{s.ID, s.Name, s.Address, s.Role(), healthOf(&s), int64(o.Commit) - int64(min(s.Last, o.Commit)),
+			s.Version}
+	})
+	for _, s := range o.Servers {
+		if s.OnlyBuckets > 0 && len(o.Servers) > 1 {
+			cli.Printf(cmd, "only %s (%s) has the objects of %s\n",
+				s.Name, s.ID, cli.Counted(s.OnlyBuckets, "S3 bucket"))
+		}
+	}
+	if wrong := WrongClocks(o); len(wrong) > 0 {
+		cli.Printf(cmd, "%s: %s\n", strings.Join(wrong, "; "), SetClock)
+	}
+}
+
+// SetClock is the advice for a wrong clock.
+const SetClock = "set the clock and make sure that a time service (chrony or systemd-timesyncd) is running there. " +
+	"Signed requests fail when clocks differ by five minutes"
+
+// WrongClocks names the servers whose clock differs from most.
+func WrongClocks(o *cluster.Overview) (wrong []string) {
+	for _, s := range o.Servers {
+		if s.ClockWrong() {
+			wrong = append(wrong, fmt.Sprintf("the clock of %s (%s) is %s", s.Name, s.ID, clockOf(&s)))
+		}
+	}
+	return wrong
+}
+
+func clockOf(s *cluster.Seen) string {
+	return s.Clock.Abs().Round(time.Second).String() + cli.Either(s.Clock < 0, " behind", " ahead")
+}
+
+func healthOf(s *cluster.Seen) string {
+	switch {
+	case s.ClockWrong():
+		return "clock " + clockOf(s)
+	case s.Healthy:
+		return "ok"
+	case s.Heard.IsZero():
+		return "silent"
+	}
+	return "silent for " + time.Since(s.Heard).Round(time.Second).String()
+}
+
+// headless says what to do about a cluster without a leader; nil if it has one.
+func headless(o *cluster.Overview) error {
+	if o.Leader != "" {
+		return nil
+	}
+	if o.Answer >= o.Needed() {
+		return errors.New("a quorum is reachable, but no leader has been elected yet; try again in a few seconds. " +
+			"If this persists, check the servers' logs for rejected connections")
+	}
+	var silent []string
+	for _, s := range o.Servers {
+		if pki.Refused(errors.New(s.Err)) {
+			return errors.New(cluster.Outcast(o.Answered))
+		}
+		if s.Voter && !s.Healthy {
+			silent = append(silent, fmt.Sprintf("  %s (%s) at %s: %s", s.ID, s.Name, s.Address, s.Err))
+		}
+	}
+	return fmt.Errorf("the cluster has no quorum. Instances keep running, but nothing can be changed. Unreachable "+
+		"servers:\n%s\nRestart `mica server` on those machines, or repair the network between them and this server. "+
+		"Only if they are permanently lost, stop `mica server` here and see `mica cluster recover --help`",
+		strings.Join(silent, "\n"))
+}
+
+func upgradeCommand() *cobra.Command {
+	var finish bool
+	c := &cobra.Command{
+		Use: "upgrade", Short: "Show the progress of an upgrade, or finish it", Args: cobra.NoArgs,
+		Long: "Show the version that each server and host runs, and which machine to upgrade next. You can roll any machine\n" +
+			"back to the old version until the upgrade is finished. The upgrade finishes automatically after the servers'\n" +
+			"--upgrade-grace, or when you pass --finish.",
+		Example: "  mica cluster upgrade\n" +
+			"  mica cluster upgrade --finish",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if finish {
+				if err := cli.Call(cmd, http.MethodPost, "/v1/upgrade", nil); err != nil {
+					return explainOldLeader(err)
+				}
+			}
+			u, err := cli.Get[cluster.Upgrade](cmd, "/v1/upgrade")
+			if err != nil {
+				return explainOldLeader(err)
+			}
+
+			t := cli.NewTable(cmd.OutOrStdout(), cli.Row{"machine", "name", "is", "program"})
+			for _, s := range u.Servers {
+				t.AppendRow(cli.Row{s.ID, s.Name, s.Role(), s.Version})
+			}
+			for _, h := range u.Hosts {
+				t.AppendRow(cli.Row{h.ID, h.Name, "host", cmp.Or(h.Version, "not connected")})
+			}
+			t.Render()
+			nextUpgrade(cmd.OutOrStdout(), &u, cli.Version)
+			return nil
+		},
+	}
+	c.Flags().BoolVar(&finish, "finish", false, "finish the upgrade now; you cannot roll back afterwards")
+	return c
+}
+
+// explainOldLeader says what it means that the leader does not know the question.
+func explainOldLeader(err error) error {
+	if operator.IsUnknownRoute(err) {
+		return errors.New("the leader runs an older version that does not support this command; " +
+			"upgrade the servers one at a time, with the leader last (`mica cluster status` shows the leader)")
+	}
+	return err
+}
+
+// nextUpgrade says what to do next: servers before hosts, and of the servers the leader last.
+// now is this program's version.
+func nextUpgrade(w io.Writer, u *cluster.Upgrade, now string) {
+	servers := slices.Clone(u.Servers)
+	rank := func(s cluster.Seen) int { return cli.Either(s.Leader, 1, 0) }
+	slices.SortStableFunc(servers, func(a, b cluster.Seen) int { return rank(a) - rank(b) })
+	for _, s := range servers {
+		if s.Version != now && !s.Removed {
+			fmt.Fprintf(w, "next: %s (%s) runs %s, and this binary is %s\n", s.ID, s.Name, s.Version, now)
+			return
+		}
+	}
+	for _, h := range u.Hosts {
+		if h.Version != "" && h.Version != now {
+			fmt.Fprintf(w, "next: host %s (%s) runs %s, and this binary is %s\n", h.ID, h.Name, h.Version, now)
+			return
+		}
+	}
+	switch {
+	case u.InForce >= u.Known:
+		fmt.Fprintf(w, "finished: schema %d is active, and versions that do not support it are rejected\n", u.InForce)
+	case len(u.Waits) > 0:
+		fmt.Fprintf(w, "the upgrade cannot be finished yet: %s\n", strings.Join(u.Waits, "; "))
+	default:
+		fmt.Fprintf(w, "all machines run this version. You can roll back until %s, or until you run: "+
+			"mica cluster upgrade --finish\n", cli.Local(u.Finishes))
+	}
+}

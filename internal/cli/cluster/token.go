@@ -1,0 +1,160 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/controlplane/cluster"
+	"github.com/micacloud/mica/controlplane/state/model"
+	"github.com/micacloud/mica/internal/base/units"
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/daemon"
+)
+
+func tokenCommand() *cobra.Command {
+	revoke := &cobra.Command{
+		Use: "revoke TOKEN-ID", Short: "Revoke a join token; members that already joined are not affected",
+		Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return cli.Call(cmd, http.MethodDelete, cli.Path("/v1/tokens", args[0]), nil)
+		},
+	}
+	return cli.Group(&cobra.Command{Use: "token", Short: "Manage join tokens for servers and hosts"},
+		tokenCreateCommand(), tokenListCommand(), revoke)
+}
+
+func tokenCreateCommand() *cobra.Command {
+	var in cluster.TokenRequest
+	var memory string
+	c := &cobra.Command{
+		Use: "create --role server|agent", Short: "Create a join token", Args: cobra.NoArgs,
+		Long: "Create a token with which a server or a host can join the cluster. The token is printed only once, because the\n" +
+			"cluster stores only a hash of its secret. It also identifies the cluster's CA, so that the new member can\n" +
+			"verify the cluster. A token is valid for one host or server. With --reusable, any number of servers can use it\n" +
+			"until it expires.\n\n" +
+			"By default, a host reports its own zone, shared storage and size. Values that you set in the token override\n" +
+			"what the host reports, now and later. To accept the host's values instead, run `mica host approve`.",
+		Example: "  mica token create --role server\n" +
+			"  mica token create --role agent --zone b --ttl 24h",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if memory != "" {
+				mib, err := units.ParseMiB(memory)
+				if err != nil {
+					return fmt.Errorf("--memory: %w", err)
+				}
+				in.Fixed.MemoryMiB = int(mib)
+			}
+
+			address, err := ensureClusterPort(cmd, in.Role)
+			if err != nil {
+				return err
+			}
+			out, err := cli.Post[cluster.NewToken](cmd, "/v1/tokens", in)
+			if err != nil {
+				return err
+			}
+
+			cmd.PrintErrf("created token %s for a %s, valid until %s\n", out.ID, out.Role, cli.Local(out.Expires))
+			cli.Println(cmd, out.Token)
+			if address != "" && in.Role != "server" {
+				cmd.PrintErrf("on the new host, run: mica init --start --join https://%s --token TOKEN\n", address)
+			}
+			return nil
+		},
+	}
+	c.Flags().StringVar(&in.Role, "role", "", "`role` of the new member: server or agent (required)")
+	c.Flags().DurationVar(&in.TTL, "ttl", time.Hour, "how long the token is valid; at most 720h")
+	c.Flags().BoolVar(&in.Reusable, "reusable", false, "let any number of servers use the token until it expires")
+	c.Flags().StringVar(&in.Host, "host", "",
+		"`ID` of the only host that may use the token; use it to let an existing host rejoin")
+	c.Flags().StringVar(&in.Fixed.Zone, "zone", "", "availability `zone` of the host, overriding what the host reports")
+	c.Flags().StringVar(&in.Fixed.Storage, "storage-name", "",
+		"`name` of the host's shared storage, overriding what the host reports; none means local storage only")
+	c.Flags().IntVar(&in.Fixed.VCPUs, "vcpus", 0,
+		"maximum `number` of CPUs that the host provides to instances; 0 accepts what the host reports")
+	c.Flags().StringVar(&memory, "memory", "",
+		"maximum memory `size` that the host provides to instances, such as 64G (default: what the host reports)")
+	c.Flags().String("cluster-listen", "", "if no other machine can join yet, "+
+		"open the cluster port on this `ADDRESS[:PORT]` of this machine; Mica restarts, and instances keep running")
+	return c
+}
+
+func tokenListCommand() *cobra.Command {
+	return cli.WithJSON(&cobra.Command{
+		Use: "list", Short: "List join tokens, without their secrets", Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			all, err := cli.Get[[]model.JoinToken](cmd, "/v1/tokens")
+			for n := range all {
+				all[n].Hash = ""
+			}
+			return cli.Result(cmd, all, err, func() { printTokens(cmd, all) })
+		},
+	})
+}
+
+func printTokens(cmd *cobra.Command, all []model.JoinToken) {
+	cli.Table(cmd, all, cli.Row{"token", "role", "expires", "state", "used by"}, func(k model.JoinToken) cli.Row {
+		state := "open"
+		switch {
+		case k.Revoked:
+			state = "revoked"
+		case !time.Now().Before(k.Expires):
+			state = "expired"
+		case k.Spent():
+			state = "used"
+		}
+		return cli.Row{k.ID, k.Role, cli.Local(k.Expires), state, k.UsedBy}
+	})
+}
+
+// ensureClusterPort returns the address at which other machines join. If the cluster port is closed, it opens the port
+// on the address in --cluster-listen, or asks on a terminal.
+func ensureClusterPort(cmd *cobra.Command, role string) (string, error) {
+	if role != "agent" && role != "host" && role != "server" { // before anything is opened
+		return "", fmt.Errorf("invalid role %q: expected server or agent", role)
+	}
+	now, err := cli.Get[daemon.Joining](cmd, daemon.PathJoining)
+	if err != nil {
+		// An earlier release does not have this path; any other problem also fails the request for the token.
+		return "", nil
+	}
+
+	address := cli.String(cmd, "cluster-listen")
+	if address == "" && now.Address != "" {
+		return now.Address, nil
+	}
+	if address == "" {
+		address = "ADDRESS"
+		if len(now.Choices) > 0 {
+			address = now.Choices[0].Address.String()
+		}
+		question := "No other machine can join yet. Open the cluster port on " + address +
+			"? Mica restarts, and instances keep running."
+		if !cli.OnTerminal() || !cli.Confirm(cmd, question) {
+			return "", fmt.Errorf("no other machine can join yet, because the cluster port is closed. To open it, "+
+				"add --cluster-listen %s to this command; Mica then restarts, and instances keep running", address)
+		}
+	}
+
+	opened, err := cli.Post[daemon.OpenPort](cmd, daemon.PathJoining, daemon.OpenPort{Address: address})
+	if err != nil {
+		return "", err
+	}
+	defer cli.Limit(cmd, 3*time.Minute)()
+	err = cli.Poll(cmd, func() (bool, error) {
+		now, _ = cli.Get[daemon.Joining](cmd, daemon.PathJoining) // the server does not answer while it restarts
+		return now.Address != "" || now.Failure != "", nil
+	})
+
+	if err != nil {
+		return "", fmt.Errorf("the server has not restarted with its cluster port; check its log: %w", err)
+	} else if now.Address == "" {
+		return "", errors.New(now.Failure)
+	}
+	cmd.PrintErrf("the cluster port is open on %s\n", opened.Address)
+	return now.Address, nil
+}

@@ -1,0 +1,131 @@
+package instance
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/micacloud/mica/internal/cli"
+	"github.com/micacloud/mica/internal/client/instancesnapshot"
+)
+
+func rollbackCommand() *cobra.Command {
+	var dryRun bool
+	c := onSnapshots(&cobra.Command{
+		Use: "rollback INSTANCE [SNAPSHOT]", Short: "Return an instance to a snapshot", Args: cobra.RangeArgs(1, 2),
+		Long: "Restore all volumes of an instance from a snapshot, by default the newest. Everything written since then is lost.\n" +
+			"A running instance restarts, and a stopped instance stays stopped. The command first says what will happen.\n\n" +
+			"The rollback runs on the server, and continues if this command ends; `mica job list` shows it. The old volumes are\n" +
+			"deleted only after the snapshot has been read.",
+		Example: "  mica rollback web\n" +
+			"  mica rollback web before-upgrade --yes",
+		ValidArgsFunction: completeInstanceAndSnapshot,
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		instance, snapshot, err := c.instanceAndSnapshot(cmd.Context(), args[0], strings.Join(args[1:], ""))
+		if err != nil {
+			return err
+		}
+		plan, err := c.PlanRollback(cmd.Context(), instance, snapshot)
+		if err != nil {
+			return err
+		}
+		cmd.PrintErrln(strings.Join(plan.Effects, "\n"))
+		if dryRun {
+			cli.Println(cmd, cli.DryRunHeading)
+			return nil
+		}
+
+		if err := cli.AskToProceed(cmd, "Roll back?"); err != nil {
+			return err
+		}
+		_, err = c.Run(cmd.Context(), plan)
+		return cli.Report(cmd, err, "Rolled %s back to %q.\n", args[0], plan.SnapshotName)
+	})
+	c.Flags().BoolVar(&dryRun, "dry-run", false, "only say what would happen")
+	return cli.WithYes(c, "")
+}
+
+func cloneCommand() *cobra.Command {
+	var from string
+	c := onSnapshots(&cobra.Command{
+		Use: "clone INSTANCE NAME", Short: "Launch a copy of an instance", Args: cobra.ExactArgs(2),
+		Long: "Launch a new instance with copies of all volumes, and the same settings, user data and tags.\n" +
+			"The original keeps running. The clone gets its own copy of a security group that was created for the original's launch.\n\n" +
+			"The clone has a new instance ID, so cloud-init creates new SSH host keys and runs the user data again.",
+		Example: "  mica clone web web2\n" +
+			"  mica clone web web-old --from before-upgrade",
+	}, func(cmd *cobra.Command, c *snapshotClient, args []string) error {
+		instance, snapshot, err := c.instanceAndSnapshot(cmd.Context(), args[0], from)
+		if err != nil {
+			return err
+		}
+		plan, err := c.PlanClone(cmd.Context(), instance, snapshot, args[1])
+		if err != nil {
+			return err
+		}
+		cli.Lines(cmd.ErrOrStderr(), "%s", plan.Effects)
+
+		job, err := c.Run(cmd.Context(), plan)
+		if err != nil {
+			return err
+		}
+		cli.Printf(cmd, "%s (%s) is running.\n", args[1], job.Result)
+		return nil
+	})
+	c.Flags().StringVar(&from, "from", "", "`name` of the snapshot to copy (default: the volumes as they are now)")
+	cli.CompleteFlag(c, "from", completeSnapshot)
+	return c
+}
+
+func jobCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use: "job", Short: "List, await and cancel rollbacks and clones",
+		Long: "Rollbacks and clones run on the server as jobs. A job continues when its command ends or the server restarts.",
+	}
+	return cli.Group(c,
+		cli.WithJSON(onSnapshots(&cobra.Command{
+			Use: "list [INSTANCE]", Short: "List jobs with their progress, the newest first",
+			Args: cobra.MaximumNArgs(1),
+		}, listJobs)),
+		onSnapshots(&cobra.Command{Use: "wait JOB", Short: "Show a job's progress until it ends",
+			Args: cobra.ExactArgs(1)}, awaitJob),
+		onSnapshots(&cobra.Command{
+			Use: "cancel JOB", Short: "Give up a job and undo what it has done", Args: cobra.ExactArgs(1),
+			Long: "Give up a job that is waiting, for example for a host that is down. The job undoes its steps.\n" +
+				"If an undo is stuck too, cancel the job again to skip that step.",
+		}, cancelJob),
+	)
+}
+
+func listJobs(cmd *cobra.Command, c *snapshotClient, args []string) error {
+	subject := ""
+	if len(args) > 0 {
+		i, err := c.api.FindInstance(cmd.Context(), args[0])
+		if err != nil {
+			return err
+		}
+		subject = *i.InstanceId
+	}
+	all, err := c.ListJobs(cmd.Context(), subject)
+	return cli.Result(cmd, all, err, func() {
+		header := cli.Row{"job", "kind", "instance", "name", "state", "started", "detail"}
+		cli.Table(cmd, all, header, func(j *instancesnapshot.Job) cli.Row {
+			return cli.Row{j.ID, j.Kind, j.Subject, j.Name, j.State, cli.Local(j.Created),
+				cmp.Or(j.Error, j.Progress, j.Result)}
+		})
+	})
+}
+
+func awaitJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
+	j, err := c.Await(cmd.Context(), args[0])
+	if err == nil {
+		cli.Printf(cmd, "The %s has succeeded.\n", j.Kind)
+	}
+	return err
+}
+
+func cancelJob(cmd *cobra.Command, c *snapshotClient, args []string) error {
+	err := c.CancelJob(cmd.Context(), args[0])
+	return cli.Report(cmd, err, "Canceled %s. `mica job list` shows when its steps are undone.\n", args[0])
+}

@@ -1,0 +1,19 @@
+//go:build unix
+
+package instance
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"os/user"
+	"syscall"
+)
+
+// belongsTo reports whether a user owns a file.
+func belongsTo(file fs.FileInfo, u *user.User) bool {
+	return fmt.Sprint(file.Sys().(*syscall.Stat_t).Uid) == u.Uid
+}
+
+// replaceProcess runs a program in place of this process.
+func replaceProcess(path string, argv []string) error { return syscall.Exec(path, argv, os.Environ()) }
