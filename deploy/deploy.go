@@ -1,3 +1,5 @@
+//go:build unix
+
 // Package deploy carries the scripts that the mica command needs where no source tree
 // is: a static binary alone can build an image.
 package deploy

@@ -10,6 +10,7 @@ import (
 	"go/token"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -56,10 +57,73 @@ func TestImports(t *testing.T) {
 	for _, p := range packages(t) {
 		for _, imp := range p.Imports {
 			for _, r := range Rules {
-				if r.Bound(Relative(p.ImportPath)) && r.Denies(Relative(imp)) && Relative(imp) != Relative(p.ImportPath) {
+				if !r.Portable && r.Bound(Relative(p.ImportPath)) && r.Denies(Relative(imp)) && imp != p.ImportPath {
 					t.Errorf("%s imports %s: %s", Relative(p.ImportPath), imp, r.Reason)
 				}
 			}
+		}
+	}
+}
+
+// importsOn returns the imports of some packages and of all their dependencies on a system.
+func importsOn(t *testing.T, system string, patterns []string) map[string][]string {
+	t.Helper()
+	list := exec.Command("go", "list", "-e", "-deps", "-f", `{{.ImportPath}} {{join .Imports " "}}`)
+	for _, pattern := range patterns {
+		list.Args = append(list.Args, "./"+pattern)
+	}
+	list.Dir, list.Env = repo(t), append(os.Environ(), "GOOS="+system)
+	out, err := list.Output()
+	if err != nil {
+		t.Fatalf("go list for %s: %v", system, err)
+	}
+
+	imports := map[string][]string{}
+	for line := range strings.Lines(string(out)) {
+		paths := strings.Fields(line)
+		imports[paths[0]] = paths[1:]
+	}
+	return imports
+}
+
+// breaches returns the chains of imports that lead from a rule's packages to what it denies. It does not look into
+// other modules, because a library such as golang.org/x/term chooses its own files for each system.
+func breaches(r Rule, imports map[string][]string) (chains []string) {
+	seen := map[string]bool{}
+	var follow func(chain, path string)
+	follow = func(chain, path string) {
+		if r.Denies(Relative(path)) {
+			chains = append(chains, chain)
+		} else if !seen[path] && Relative(path) != path {
+			seen[path] = true
+			for _, next := range imports[path] {
+				follow(chain+" > "+Relative(next), next)
+			}
+		}
+	}
+
+	for _, path := range slices.Sorted(maps.Keys(imports)) {
+		if r.Bound(Relative(path)) {
+			follow(Relative(path), path)
+		}
+	}
+	return chains
+}
+
+func TestPortableImports(t *testing.T) {
+	r := Rules[slices.IndexFunc(Rules, func(r Rule) bool { return r.Portable })]
+	for _, system := range []string{"windows", "darwin"} {
+		imports := importsOn(t, system, r.From)
+		for _, chain := range breaches(r, imports) {
+			t.Errorf("on %s, %s: %s", system, chain, r.Reason)
+		}
+
+		// The rule must notice an import that is several packages away.
+		const deep = Module + "/controlplane/api/auth"
+		imports[deep] = append(imports[deep], "golang.org/x/sys/unix")
+		const want = " > internal/client > controlplane/api/auth > golang.org/x/sys/unix"
+		if got := breaches(r, imports); !strings.Contains(strings.Join(got, "\n"), want) {
+			t.Errorf("on %s, an indirect import was not found: %q", system, got)
 		}
 	}
 }
@@ -212,6 +276,9 @@ func TestRulesPage(t *testing.T) {
 		what := strings.Join(r.Deny, ", ")
 		if len(r.Allow) > 0 {
 			what += " except " + strings.Join(r.Allow, ", ")
+		}
+		if r.Portable {
+			what += ", even through other packages of Mica, on Windows or macOS"
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s |\n", who, what, r.Reason)
 	}

@@ -31,13 +31,13 @@ var ownConnections = map[string]string{
 
 // connectors matches, by import path, the names that open a connection or make a client or dialer.
 var connectors = map[string]*regexp.Regexp{
-	"net":                         regexp.MustCompile(`^Dial`),
-	"crypto/tls":                  regexp.MustCompile(`^Dial`),
-	"net/http":                    regexp.MustCompile(`^(Client|Transport|DefaultClient|DefaultTransport|Get|Head|Post|PostForm)$`),
-	"net/http/httputil":           regexp.MustCompile(`ReverseProxy$`),
-	"net/smtp":                    regexp.MustCompile(`^(Dial|SendMail)$`),
-	"google.golang.org/grpc":      regexp.MustCompile(`^(NewClient|Dial|DialContext)$`),
-	Module + "/internal/download": regexp.MustCompile(`^New$`),
+	"net":                             regexp.MustCompile(`^Dial`),
+	"crypto/tls":                      regexp.MustCompile(`^Dial`),
+	"net/http":                        regexp.MustCompile(`^(Client|Transport|DefaultClient|DefaultTransport|Get|Head|Post|PostForm)$`),
+	"net/http/httputil":               regexp.MustCompile(`ReverseProxy$`),
+	"net/smtp":                        regexp.MustCompile(`^(Dial|SendMail)$`),
+	"google.golang.org/grpc":          regexp.MustCompile(`^(NewClient|Dial|DialContext)$`),
+	Module + "/internal/net/download": regexp.MustCompile(`^New$`),
 }
 
 // connections returns the uses of connectors in a file. A pointer type such as *http.Client is not a use, because it
