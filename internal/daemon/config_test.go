@@ -179,7 +179,7 @@ func TestOrdinaryYAML(t *testing.T) {
 func TestSettingsFileErrors(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mica.yaml")
 	for text, want := range map[string][]string{
-		"audit-keep: 90":                {`line 2: audit-keep "90": must be a duration with the unit`},
+		"audit-keep: 90":                {`line 2: audit-keep "90": must be a duration with a unit`},
 		"audit-keep:":                   {`line 2: audit-keep "": must be a duration`},
 		"throttle:":                     {`line 2: throttle "": must be true or false`},
 		"audit_keep: 9h":                {`line 2: unknown setting "audit_keep"; did you mean "audit-keep"?`},

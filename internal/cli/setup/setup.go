@@ -32,7 +32,7 @@ func upCommand() *cobra.Command {
 			"Instances run under libvirt, so they keep running when this process stops or crashes.\n\n" +
 			"You can also give each setting as an environment variable (MICA_LISTEN_HTTP for --listen-http) or in the file\n" +
 			"that --config names (listen-http: VALUE). Flags override the environment, and the environment overrides the\n" +
-			"file. Separate list items with commas. Durations require the unit s, m or h.",
+			"file. Separate list items with commas. Durations require a unit, such as s, m, h or d.",
 		Args: cobra.NoArgs,
 		Example: "  mica up\n" +
 			"  mica up --config /etc/mica/mica.yaml\n" +
